@@ -144,7 +144,7 @@ internal sealed class SqliteDatabase : HubDatabase
             Pooling = false,
             DefaultTimeout = BusyMs / 1000,
         };
-        var connection = new SqliteConnection(settings.ToString());
+        var connection = mode == SqliteOpenMode.ReadOnly ? new ReadConnection(settings.ToString()) : new SqliteConnection(settings.ToString());
         try
         {
             connection.Open();

@@ -1,0 +1,45 @@
+using System.Data;
+using Microsoft.Data.Sqlite;
+
+namespace Storage.Sqlite;
+
+/// <summary>
+/// A connection that keeps its queries prepared. Dapper creates a command for every call, and SQLite takes longer to plan
+/// a short query than to run it. Npgsql has such a cache built in; Microsoft.Data.Sqlite does not.
+/// </summary>
+internal sealed class ReadConnection(string settings) : SqliteConnection(settings)
+{
+    /// <summary>Enough for all pages that members open. A full cache is emptied, and the frequent queries come back first.</summary>
+    internal const int Capacity = 128;
+
+    private readonly Dictionary<string, SqliteCommand> _prepared = new(StringComparer.Ordinal);
+    private SqliteDataReader? _reader;
+
+    public override SqliteCommand CreateCommand() => new Query(this) { Connection = this, Transaction = Transaction };
+
+    private SqliteDataReader Run(Query query, CommandBehavior behavior)
+    {
+        if (!_prepared.TryGetValue(query.CommandText, out var command))
+        {
+            if (_prepared.Count == Capacity)
+            {
+                _prepared.Values.ToList().ForEach(static old => old.Dispose());
+                _prepared.Clear();
+            }
+
+            _prepared.Add(query.CommandText, command = new SqliteCommand(query.CommandText, this));
+        }
+
+        command.Transaction = query.Transaction;
+        command.Parameters.Clear();
+        command.Parameters.AddRange(query.Parameters.Cast<SqliteParameter>());
+        return _reader = command.ExecuteReader(behavior);
+    }
+
+    private sealed class Query(ReadConnection connection) : SqliteCommand
+    {
+        // A query inside another one bypasses the cache, which must not reuse or evict a statement that is being read.
+        public override SqliteDataReader ExecuteReader(CommandBehavior behavior) =>
+            connection._reader is { IsClosed: false } ? base.ExecuteReader(behavior) : connection.Run(this, behavior);
+    }
+}
