@@ -32,6 +32,7 @@ internal static class HubHost
         var storage = DataOptions.Storage(folder, settings.Database);
         // Several share a PostgreSQL database; on SQLite each would take the other's gatherings over again and again.
         using var hold = storage.Postgres is null ? DataOptions.Hold(folder) : null;
+        CheckAddress(settings);
         await using var database = await HubDatabase.OpenAsync(storage, cancellation);
         if (!await database.CanWriteAsync(cancellation))
         {
@@ -52,7 +53,7 @@ internal static class HubHost
         }
         catch (Exception fault) when (IsAddressFault(fault))
         {
-            throw new CommandException(ExitCode.AddressTaken, $"{Taken(settings, fault)} is taken or not this machine's", fault);
+            throw Taken(settings, fault);
         }
         started = true;
         if (settings.Url is null)
@@ -61,12 +62,12 @@ internal static class HubHost
             app.Services.GetRequiredService<IOptions<InboxOptions>>().Value.Url = new UriBuilder(settings.Address) { Port = new Uri(AddressOf(app)).Port }.Uri;
         }
 
-        await Console.Out.WriteLineAsync($"listening on {AddressOf(app)}");
+        await settings.Output.WriteLineAsync($"listening on {AddressOf(app)}");
         if (signIns.Count > 0)
         {
-            DemoSignIns.Show(signIns, Places(settings.Url ?? new Uri(AddressOf(app))), phones?.Urls.First(), Console.Out);
+            DemoSignIns.Show(signIns, Places(settings.Url ?? new Uri(AddressOf(app))), phones?.Urls.First(), settings.Output);
         }
-        await Console.Out.FlushAsync(cancellation);
+        await settings.Output.FlushAsync(cancellation);
         _ = meetings?.GoOnAsync(meeting!, app.Services, app.Lifetime.ApplicationStopping).ContinueWith(
             static demo => Console.Error.WriteLine($"hub: the demo's people fell silent: {demo.Exception!.GetBaseException().Message}"),
             TaskContinuationOptions.OnlyOnFaulted);
@@ -140,9 +141,26 @@ internal static class HubHost
             .Where(static own => own.Address.AddressFamily == AddressFamily.InterNetwork)
             .Select(own => $"{listening.Scheme}://{own.Address}:{listening.Port}")];
 
+    // The web server starts last. By then the silo would have joined its cluster and begun work that it cannot finish.
+    private static void CheckAddress(RunSettings settings)
+    {
+        try
+        {
+            using var socket = new Socket(settings.Listen.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            socket.Bind(new IPEndPoint(settings.Listen, settings.Port));
+        }
+        catch (SocketException fault)
+        {
+            throw Taken(settings, fault);
+        }
+    }
+
     // The web server wraps what it meets; a silo's own ports come as they are.
-    private static string Taken(RunSettings settings, Exception fault) =>
-        fault is AddressInUseException ? $"a cluster port of {settings.Cluster.Advertise}" : $"{settings.Listen}:{settings.Port}";
+    private static CommandException Taken(RunSettings settings, Exception fault)
+    {
+        var address = fault is AddressInUseException ? $"a cluster port of {settings.Cluster.Advertise}" : $"{settings.Listen}:{settings.Port}";
+        return new CommandException(ExitCode.AddressTaken, $"{address} is taken or not this machine's", fault);
+    }
 
     private static bool IsAddressFault(Exception fault) => fault is AddressInUseException or SocketException
         || (fault is IOException or AggregateException && fault.InnerException is { } inner && IsAddressFault(inner));

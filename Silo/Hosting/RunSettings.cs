@@ -19,6 +19,9 @@ internal sealed record RunSettings(
     /// <summary>Nobody meets in the demo tenant.</summary>
     public bool Quiet { get; init; }
 
+    /// <summary>Receives the ready line and the demo's sign-ins.</summary>
+    public TextWriter Output { get; init; } = Console.Out;
+
     /// <summary>Where people open the hub, if it is not where it listens.</summary>
     public Uri? Url { get; init; }
 

@@ -109,6 +109,7 @@ public sealed class RunTests : IDisposable
         var (code, errors) = await HubProcess.RunAsync("run", "--port", $"{port}", "--data", _folder.Path);
         Assert.Equal([$"hub: 127.0.0.1:{port} is taken or not this machine's"], errors);
         Assert.Equal(ExitCode.AddressTaken, code);
+        Assert.False(File.Exists(_folder["hub.db"]), "The hub began to work before it checked its port.");
     }
 
     [Fact]
