@@ -43,7 +43,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
         var server = new PostgresServer(
             $"Host={folder};Port={Port};Username=postgres;Database=postgres", folder, binaries);
-        await server.ToolAsync("initdb", "--pgdata", server.Data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C.UTF-8");
+        await server.ToolAsync("initdb", "--pgdata", server.Data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C.UTF-8", "--no-sync");
         await server.StartServerAsync();
         return server;
     }

@@ -28,8 +28,8 @@ public abstract class DatabaseFixture : IAsyncLifetime
 
 public sealed class SqliteFixture : DatabaseFixture
 {
-    protected override Task<StorageOptions> PrepareAsync() =>
-        Task.FromResult(new StorageOptions { Data = Directory.CreateTempSubdirectory("hub-db-").FullName });
+    protected override async Task<StorageOptions> PrepareAsync() =>
+        new() { Data = await Migrated.SqliteAsync(Directory.CreateTempSubdirectory("hub-db-").FullName) };
 
     protected override Task RemoveAsync()
     {
@@ -41,7 +41,7 @@ public sealed class SqliteFixture : DatabaseFixture
 public sealed class PostgresFixture : DatabaseFixture
 {
     protected override async Task<StorageOptions> PrepareAsync() =>
-        new() { Postgres = await (await PostgresServer.SharedAsync()).CreateDatabaseAsync() };
+        new() { Postgres = await Migrated.PostgresAsync() };
 
     protected override async Task RemoveAsync() =>
         await (await PostgresServer.SharedAsync()).DropDatabaseAsync(Options.Postgres!);

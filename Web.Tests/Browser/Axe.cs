@@ -5,7 +5,9 @@ internal static class Axe
 {
     public const string Run = """
         async () => {
-          const found = await window.axe.run(document, { resultTypes: ['violations'] });
+          // Only serious and critical findings count, so rules that cannot produce one need not run.
+          const rules = Object.fromEntries(axe._audit.rules.filter(it => /minor|moderate/.test(it.impact)).map(it => [it.id, { enabled: false }]));
+          const found = await axe.run(document, { rules, reporter: 'no-passes', resultTypes: ['violations'] });
           return found.violations
             .filter(v => v.impact === 'serious' || v.impact === 'critical')
             .map(v => `${v.id}: ${v.nodes.map(n => n.target.join(' ')).join(', ')}`);

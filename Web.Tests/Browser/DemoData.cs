@@ -1,70 +1,40 @@
-using Silo.Commands;
+using Silo.Demo;
+using Storage;
 using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>
-/// The demo tenant as <c>run --demo</c> makes it in an empty database. It is made once for all hubs that run at a time:
-/// each begins with a copy, and the last that ends takes it away.
-/// </summary>
+/// <summary>The demo tenant as <c>run --demo</c> creates it. It is created once per process, and each hub starts with a copy.</summary>
 internal static class DemoData
 {
-    private static readonly SemaphoreSlim Turn = new(1, 1);
-    private static TemporaryFolder? _folder;
-    private static string? _postgres;
-    private static int _users;
+    private static readonly Lazy<Task<StorageOptions>> Original = new(CreateAsync);
 
-    /// <summary>Copies the data folder to <paramref name="folder"/>; answers the connection string of a copy of the database, null where it is in the folder.</summary>
+    /// <summary>Copies the data folder. Returns the connection string of a copy of the database, or null on SQLite.</summary>
     public static async Task<string?> CopyAsync(string folder)
     {
-        await Turn.WaitAsync();
-        try
+        var original = await Original.Value;
+        foreach (var file in Directory.GetFiles(original.Data, "*", SearchOption.AllDirectories))
         {
-            if (_users++ == 0)
-            {
-                await MakeAsync();
-            }
-        }
-        finally
-        {
-            Turn.Release();
+            var copy = Path.Combine(folder, Path.GetRelativePath(original.Data, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
         }
 
-        Directory.CreateDirectory(folder);
-        foreach (var file in Directory.GetFiles(_folder!.Path))
-        {
-            File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
-        }
-
-        return await TestDatabase.CreateAsync(_postgres);
+        return await TestDatabase.CreateAsync(original.Postgres);
     }
 
-    /// <summary>Says, once for each copy asked for, that its hub has ended.</summary>
-    public static async Task ReturnAsync()
+    private static async Task<StorageOptions> CreateAsync()
     {
-        await Turn.WaitAsync();
-        try
+        var folder = new TemporaryFolder();
+        var storage = new StorageOptions { Data = folder.Path, Postgres = await TestDatabase.CreateAsync() };
+        AppDomain.CurrentDomain.ProcessExit += (_, _) =>
         {
-            if (--_users == 0)
-            {
-                await TestDatabase.DropAsync(_postgres);
-                _folder?.Dispose();
-            }
-        }
-        finally
-        {
-            Turn.Release();
-        }
-    }
-
-    private static async Task MakeAsync()
-    {
-        _folder = new TemporaryFolder();
-        _postgres = await TestDatabase.CreateAsync();
-        await using var hub = HubProcess.Start(TestDatabase.Settings(_postgres), "run", "--demo", "--quiet", "--data", _folder.Path, "--port", "0");
-        Assert.StartsWith("listening on ", await hub.ReadLineAsync(), StringComparison.Ordinal);
-        var (code, _) = await hub.SignalAsync(HubProcess.Terminate);
-        Assert.Equal(ExitCode.Done, code);
+            folder.Dispose();
+            TestDatabase.DropAsync(storage.Postgres).Wait();
+        };
+        await using var database = await HubDatabase.OpenAsync(storage);
+        await DemoTenant.EnsureAsync(database, folder.Path, default);
+        return storage;
     }
 }

@@ -1,16 +1,22 @@
+using System.IO.Pipelines;
+using System.Net;
 using Bench.Pictures;
+using Microsoft.Extensions.Logging;
 using Microsoft.Playwright;
+using Silo.Hosting;
 using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;
 
-/// <summary>The built hub with the demo tenant as a process of its own, on its own <see cref="TestDatabase"/>, and a real Chromium to look at it.</summary>
+/// <summary>The built hub with the demo tenant on its own <see cref="TestDatabase"/>, and a real Chromium to look at it.</summary>
 public class DemoHub : IAsyncLifetime
 {
     private const string Ready = "listening on ";
 
     private readonly TemporaryFolder _folder = new();
+    private readonly CancellationTokenSource _stop = new();
+    private Task _running = Task.CompletedTask;
     private HubProcess? _hub;
     private string? _postgres;
 
@@ -20,7 +26,7 @@ public class DemoHub : IAsyncLifetime
     /// <summary>Where everybody's phone is shown.</summary>
     internal string Phones { get; private set; } = "";
 
-    /// <summary>Settings of the hub, named as in the environment.</summary>
+    /// <summary>Settings of the hub, named as in the environment. A hub with settings runs as a process of its own.</summary>
     protected virtual IReadOnlyDictionary<string, string> Settings { get; } = new Dictionary<string, string>();
 
     /// <summary>The secretary first, then three members of the same committee, then the first member's branch secretary and deputy, then the root's secretary, then the secretary of the branch beside.</summary>
@@ -32,17 +38,11 @@ public class DemoHub : IAsyncLifetime
     public virtual async Task InitializeAsync()
     {
         _postgres = await DemoData.CopyAsync(_folder["data"]);
-        var settings = TestDatabase.Settings(_postgres);
-        foreach (var (name, value) in Settings)
-        {
-            settings[name] = value;
-        }
-
-        _hub = HubProcess.Start(settings, "run", "--demo", "--quiet", "--data", _folder["data"], "--port", "0");
-        var line = await _hub.ReadLineAsync();
+        var readLine = Settings.Count > 0 ? StartProcess() : StartHere();
+        var line = await readLine();
         Assert.StartsWith(Ready, line, StringComparison.Ordinal);
         Origin = line![Ready.Length..];
-        while (Phones.Length == 0 && await _hub.ReadLineAsync() is { } said)
+        while (Phones.Length == 0 && await readLine() is { } said)
         {
             Phones = said.Split("everybody's phone is at ") is [_, var place] ? place.Split(": ")[0] : "";
         }
@@ -57,9 +57,29 @@ public class DemoHub : IAsyncLifetime
             await _hub.DisposeAsync();
         }
 
+        await _stop.CancelAsync();
+        await _running;
         await TestDatabase.DropAsync(_postgres);
-        await DemoData.ReturnAsync();
         _folder.Dispose();
+    }
+
+    private Func<Task<string?>> StartProcess()
+    {
+        _hub = HubProcess.Start(TestDatabase.Settings(_postgres).Concat(Settings).ToDictionary(), "run", "--demo", "--quiet", "--data", _folder["data"], "--port", "0");
+        return _hub.ReadLineAsync;
+    }
+
+    // A new process spends most of its short life compiling code that this one has compiled already.
+    private Func<Task<string?>> StartHere()
+    {
+        var pipe = new Pipe();
+        var settings = new RunSettings(IPAddress.Loopback, 0, _folder["data"], _postgres, Demo: true, Roles.Both, LogLevel.Error, ClusterSettings.None) { Quiet = true };
+        _running = Task.Run(async () =>
+        {
+            await using var output = new StreamWriter(pipe.Writer.AsStream());
+            await HubHost.RunAsync(settings with { Output = output }, _stop.Token);
+        });
+        return new StreamReader(pipe.Reader.AsStream()).ReadLineAsync;
     }
 
     /// <summary>

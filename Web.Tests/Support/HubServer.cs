@@ -67,6 +67,11 @@ public class HubServer : IAsyncLifetime
         await File.WriteAllTextAsync(Path.Combine(ClientFolder, "assets", "app-1a2b3c.js.br"), "by brotli");
         await File.WriteAllTextAsync(Path.Combine(ClientFolder, "assets", "app-1a2b3c.js.gz"), "by gzip");
         _postgres = await TestDatabase.CreateAsync();
+        if (_postgres is null)
+        {
+            await Migrated.SqliteAsync(Storage.Data);
+        }
+
         _database = await HubDatabase.OpenAsync(Storage);
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));

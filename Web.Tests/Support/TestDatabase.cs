@@ -10,7 +10,7 @@ internal static class TestDatabase
 
     /// <summary>Connection string of an empty database, or of a copy of <paramref name="template"/>, to which nobody may be connected; null where it is SQLite.</summary>
     public static async Task<string?> CreateAsync(string? template = null) =>
-        OnPostgres ? await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(template) : null;
+        !OnPostgres ? null : template is null ? await Migrated.PostgresAsync() : await (await PostgresServer.SharedAsync()).CreateDatabaseAsync(template);
 
     /// <summary>What tells a hub's process of it, as its environment.</summary>
     public static Dictionary<string, string> Settings(string? connection) => connection is null ? [] : new() { ["HUB_DATABASE"] = connection };
