@@ -5,6 +5,7 @@ using Bench.Faults;
 using Bench.Fuzz;
 using Bench.Journal;
 using Bench.Months;
+using Bench.Noon;
 using Bench.Pictures;
 using Bench.Posts;
 using Bench.Province;
@@ -20,5 +21,6 @@ AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new Ans
 return await new RootCommand("bench: load for the hub")
 {
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
-    SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(), MonthCommand.Create(), StockServer.Create(),
+    SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
+    MonthCommand.Create(), NoonCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();

@@ -40,15 +40,20 @@ public static class Provision
             [.. ids.Select((id, i) => new RosterMember(
                 id, RegistrationNumber.Mint(110_108, 2020, 1, i + 1), $"成员{i}", Category.Full, Relation.Registered, NodeOf(i, branches), null, null, Hash, false))],
             [.. ids.Take(branches).Select((id, i) => new RosterOffice(id, Role.Secretary, NodeOf(i, branches)))]));
-        var accounts = services.GetRequiredService<AccountService>();
-        var now = DateTimeOffset.UtcNow;
-        var tokens = new string[members];
-        for (var i = 0; i < members; i++)
-        {
-            tokens[i] = SessionToken.Create();
-            await accounts.Open(ids[i], new NewSession(SessionToken.IdOf(tokens[i]), "bench", now, now.AddDays(1)), Hash, Hash, CancellationToken.None);
-        }
+        return await SignInAsync(services.GetRequiredService<HubDatabase>(), ids);
+    }
 
+    /// <summary>Opens a session for each member and returns the tokens.</summary>
+    public static async Task<string[]> SignInAsync(HubDatabase database, IReadOnlyList<string> members)
+    {
+        var now = DateTimeOffset.UtcNow;
+        var tokens = members.Select(static _ => SessionToken.Create()).ToArray();
+        var rows = members.Select((member, i) => new object?[] { SessionToken.IdOf(tokens[i]), member, "bench", now.Ms(), now.AddDays(1).Ms(), now.Ms() });
+        await database.WriteAsync(async (connection, transaction) =>
+        {
+            await database.Bulk.WriteAsync(connection, transaction, new BulkTable("session", "id, member, device, opened_at, expires_at, seen_at"), rows, default);
+            return true;
+        }, default);
         return tokens;
     }
 }

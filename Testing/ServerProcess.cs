@@ -109,8 +109,13 @@ public sealed class ServerProcess : IAsyncDisposable
     }
 
     /// <summary>Resident memory now, in KiB.</summary>
-    public long Resident() => File.ReadLines($"/proc/{Id}/status")
-        .Where(static line => line.StartsWith("VmRSS:", StringComparison.Ordinal))
+    public long Resident() => Status("VmRSS:");
+
+    /// <summary>The most resident memory so far, in KiB.</summary>
+    public long PeakResident() => Status("VmHWM:");
+
+    private long Status(string name) => File.ReadLines($"/proc/{Id}/status")
+        .Where(line => line.StartsWith(name, StringComparison.Ordinal))
         .Select(static line => long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture))
         .First();
 

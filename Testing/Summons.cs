@@ -6,14 +6,14 @@ namespace Testing;
 public static class Summons
 {
     /// <summary>Summons the branch as its secretary; answers the gathering's id.</summary>
-    public static async Task<string> OpenAsync(string url, string token, CancellationToken cancellation, string node = Provision.Node)
+    public static async Task<string> OpenAsync(string url, string token, CancellationToken cancellation, string node = Provision.Node, bool subtree = false)
     {
         var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
         using var http = new HttpClient();
         using var request = new HttpRequestMessage(HttpMethod.Post, $"{url}/api/gatherings")
         {
             Content = new StringContent(
-                $$"""{"id":"{{id}}","node":"{{node}}","subtree":false,"type":"flash","topic":"压测","minutes":240}""",
+                $$"""{"id":"{{id}}","node":"{{node}}","subtree":{{(subtree ? "true" : "false")}},"type":"flash","topic":"压测","minutes":240}""",
                 Encoding.UTF8, "application/json"),
         };
         request.Headers.Add("Cookie", $"hub-session={token}");

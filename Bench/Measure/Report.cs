@@ -28,7 +28,7 @@ internal static class Report
             table.AddColumn(name);
         }
 
-        foreach (var property in typeof(T).GetProperties())
+        foreach (var property in typeof(T).GetProperties().Where(static it => !it.PropertyType.IsInterface))
         {
             table.AddRow([property.Name, .. columns.Select(column => $"{property.GetValue(column.Figures)}")]);
         }

@@ -93,7 +93,11 @@ public sealed class LeanClient(Tally tally) : IRoomMember
         _sending.Dispose();
     }
 
-    private async Task<(bool Ok, long Number)> CallAsync(string target, string arguments)
+    /// <summary>Forgets the room it was in, to count in the next one.</summary>
+    public void Restart(Tally next) => (Tally, Head, Received, Duplicates, Gaps, LeftOut) = (next, 0, 0, 0, 0, 0);
+
+    /// <param name="arguments">JSON values, separated by commas.</param>
+    public async Task<(bool Ok, long Number)> CallAsync(string target, string arguments)
     {
         var id = Interlocked.Increment(ref _call);
         var answer = _calls[id] = new TaskCompletionSource<(bool, long)>(TaskCreationOptions.RunContinuationsAsynchronously);

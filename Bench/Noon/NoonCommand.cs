@@ -1,0 +1,103 @@
+using System.CommandLine;
+using System.Diagnostics;
+using Silo.Demo;
+using Spectre.Console;
+using Storage;
+
+namespace Bench.Noon;
+
+/// <param name="PageP95Ms">Of the slowest page, from its first call to its last answer.</param>
+/// <param name="Lost">Acknowledged messages, answers and reading time that are not stored, and entries that a member of the room missed.</param>
+/// <param name="Failed">Members for whom a call failed or was refused.</param>
+/// <param name="BeatsCpuShare">What the readers' heartbeats and their reports add to an idle hub, as a share of its core.</param>
+/// <param name="MemoryMb">The hub's peak resident memory.</param>
+internal sealed record NoonFigures(
+    int Members, int Minutes, int PageP95Ms, long Lost, int Failed, int ReadersAtOnce, double ServerCpuShare, double BeatsCpuShare, long MemoryMb, int RoomP99Ms,
+    IReadOnlyDictionary<string, PageFigures> Pages);
+
+/// <summary><c>noon</c>: a lunch break in the demo's enterprise. Everyone opens the app, reads, answers the quiz, chats and joins one gathering.</summary>
+internal static class NoonCommand
+{
+    private const int Everyone = 10_730;
+    private const int Readers = 4_000;
+    private const int PageLimitMs = 200;
+
+    public static Command Create()
+    {
+        var members = Shared.Number("--members", Everyone, $"members who take part, at most {Everyone}");
+        var minutes = Shared.Number("--minutes", 10, "length of the break; measuring the heartbeats takes up to 3 minutes more");
+        var (json, hub) = (Shared.Json(), Shared.Hub());
+        var command = new Command("noon", "play a lunch break") { members, minutes, json, hub };
+        command.Validators.Add(parsed =>
+        {
+            if (parsed.GetValue(members) is < 1 or > Everyone || parsed.GetValue(minutes) < 1)
+            {
+                parsed.AddError($"--members must be between 1 and {Everyone}, and --minutes at least 1.");
+            }
+        });
+        command.SetAction((parsed, cancellation) => Pinning.RunAsync(
+            async stop =>
+            {
+                var folder = Directory.CreateTempSubdirectory("hub-noon-").FullName;
+                try
+                {
+                    var figures = await RunAsync(folder, parsed.GetValue(members), parsed.GetValue(minutes), parsed.GetValue(hub) ?? Repository.Hub, stop);
+                    Report.Show("a lunch break; lifted: the limit of connections per address", [("hub", figures)]);
+                    Report.Show("pages", [.. figures.Pages.Select(static page => (page.Key, page.Value))], "the app itself comes from each phone's cache");
+                    await Report.WriteAsync(figures, parsed.GetValue(json), stop);
+                    return figures is { Lost: 0, Failed: 0, PageP95Ms: <= PageLimitMs } ? 0 : 1;
+                }
+                finally
+                {
+                    Directory.Delete(folder, recursive: true);
+                }
+            },
+            cancellation));
+        return command;
+    }
+
+    private static async Task<NoonFigures> RunAsync(string folder, int members, int minutes, string dll, CancellationToken cancellation)
+    {
+        await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = folder }, cancellation);
+        await DemoTenant.EnsureAsync(database, folder, cancellation);
+        var (secretary, root) = await database.First<(string, string)>($"""
+            select o.member, o.node from office o join node n on n.id = o.node where n.parent is null and n.kind = 'Committee' and o.role = 'Secretary'
+            """, cancellation);
+        var people = await database.Query<string>($"""
+            select id from member where category in ('Full', 'Probationary', 'Disciplined') order by id <> {secretary}, id limit {members}
+            """, cancellation);
+        await database.Execute($"update credential set must_change = 0", cancellation);
+        var tokens = await Provision.SignInAsync(database, people);
+        await using var hub = await ServerProcess.StartAsync(
+            dll, ["run", "--port", "0", "--data", folder], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
+
+        using var lunch = new Lunch(hub.Url, TimeSpan.FromMinutes(minutes), cancellation);
+        var phones = people.Select((member, nth) => new Phone(lunch, member, tokens[nth], nth)).ToArray();
+        AnsiConsole.WriteLine($"{phones.Length} members at lunch for {minutes} min");
+        var busy = await CpuAsync(hub, () => lunch.PlayAsync(phones, () => Summons.OpenAsync(hub.Url, tokens[0], cancellation, root, subtree: true)));
+
+        AnsiConsole.WriteLine("measuring the heartbeats alone");
+        await lunch.ReadingStoredAsync();
+        var lost = 0L;
+        foreach (var phone in phones)
+        {
+            lost += await phone.LostAsync(database);
+        }
+
+        var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
+        var reading = await CpuAsync(hub, () => lunch.ReadOneMinuteAsync(phones[..Math.Max(1, phones.Length * Readers / Everyone)]));
+        var beats = Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes;
+        Array.ForEach(phones, static phone => phone.Dispose());
+        var pages = lunch.Pages();
+        return new NoonFigures(
+            phones.Length, minutes, pages.Values.Select(static page => page.P95Ms).DefaultIfEmpty().Max(), lost, lunch.Failed, lunch.MostReaders, Math.Round(busy.Share, 3), Math.Round(beats, 3),
+            hub.PeakResident() / 1024, lunch.Room.Delivery.Percentile(0.99), pages);
+    }
+
+    private static async Task<(double Share, TimeSpan Took)> CpuAsync(ServerProcess hub, Func<Task> phase)
+    {
+        var (before, clock) = (hub.Cpu(), Stopwatch.StartNew());
+        await phase();
+        return ((hub.Cpu() - before) / clock.Elapsed.TotalSeconds, clock.Elapsed);
+    }
+}
