@@ -31,6 +31,7 @@ public static class GrainsServices
         Channel<FeishuOptions>("Feishu");
         Channel<MailOptions>("Mail");
         Channel<SmsOptions>("Sms");
+        Channel<Study.Platforms.PlatformOptions>("Platforms");
         Channel<OutsideOptions>("Outside");
         services.AddOptions<TransferOptions>().BindConfiguration("Transfer");
         services.AddOptions<MonthOptions>().BindConfiguration("Month");

@@ -147,6 +147,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var dues = await _scene.PublishAsync(_scene.Centre, StudyScene.Text("党费怎么算") with { Topics = [StudyTopic.Dues] });
         Assert.Null(await Readers.Choose(reader, new ChooseStudy([.. all[..9], StudyTopic.Dues], [])));
         Assert.Equal(dues, (await Readers.Week(reader, null)).Pick?.Id);
+        Assert.Equal([dues], (await Readers.Week(reader, null)).OnTopic);
 
         var today = new HubCalendar().DateOf(hub.Clock.GetUtcNow());
         var (far, near) = (await _scene.PublishAsync(_scene.Centre, "中央选的"), await _scene.PublishAsync(_scene.Branch, "支部选的"));
@@ -358,6 +359,54 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         }
 
         Assert.Equal([null, null, Rulebook.StudyUrgentFull], outcomes);
+    }
+
+    [Fact]
+    public async Task Of_five_emergencies_at_once_two_are_published()
+    {
+        var ids = await Task.WhenAll(Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}"))));
+        var outcomes = await Task.WhenAll(ids.Select(id => Study.Urgent(_scene.Writer(_scene.Branch), id, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站"))));
+        Assert.Equal((2, 3), (outcomes.Count(static it => it is null), outcomes.Count(static it => it == Rulebook.StudyUrgentFull)));
+    }
+
+    [Fact]
+    public async Task Two_reviewers_who_approve_at_once_release_the_item()
+    {
+        Assert.Null(await Study.Policy(_scene.Editor(_scene.Branch), Row(_scene.Branch), new SetReviewers(StudyScene.Request(), 2)));
+        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("两人审核"));
+        Assert.Null(await Study.Submit(_scene.Writer(_scene.Branch), id, new StepItem(StudyScene.Request(), 1)));
+        await Task.WhenAll(new[] { _scene.Branch, _scene.Beijing }.Select(node => Study.Release(_scene.Editor(node), id, new StepItem(StudyScene.Request(), 1))));
+        Assert.Equal(["两人审核"], await _scene.TitlesAsync(await _scene.MemberAsync(_scene.Branch)));
+    }
+
+    [Fact]
+    public async Task A_correction_needs_a_reason_even_without_a_reviewer()
+    {
+        var (id, editor) = (await _scene.PublishAsync(_scene.Branch, "初稿"), _scene.Editor(_scene.Branch));
+        Assert.Null(await Study.Policy(editor, Row(_scene.Branch), new SetReviewers(StudyScene.Request(), 0)));
+        Assert.Null((await Study.Save(editor, id, StudyScene.Text("二稿", revision: 1))).Refusal);
+        Assert.Equal(Rulebook.StudyReason, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+    }
+
+    [Fact]
+    public async Task The_level_above_sees_sums_per_branch_and_none_below_5()
+    {
+        var (id, figures) = (await _scene.PublishAsync(_scene.Centre, "一篇"), hub.Services.GetRequiredService<StudyFigures>());
+        for (var n = 0; n < 9; n++)
+        {
+            Assert.Null(await Readers.Read(await _scene.MemberAsync(n < 5 ? _scene.Branch : _scene.Village), id, new ReadItem(1, n < 6 ? 1_000 : 300)));
+        }
+
+        Assert.Equal(new ItemFigures(id, Opened: 9, Read: 6), (await figures.OfItems([id]))[id]);
+        Assert.Equal([("公司", null), ("北京", 5), ("河南", null)], (await figures.Below(_scene.Centre.Id, [id])).Select(static it => (it.Name, it.Readers)));
+    }
+
+    [Fact]
+    public async Task Site_news_is_not_counted_as_reading()
+    {
+        var reader = await _scene.MemberAsync(_scene.Branch);
+        Assert.True(await Readers.IsCounted(reader, await _scene.PublishAsync(_scene.Branch, "一篇")));
+        Assert.False(await Readers.IsCounted(reader, await _scene.PublishAsync(_scene.Branch, StudyScene.Text("动态", StudyColumn.News))));
     }
 
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);

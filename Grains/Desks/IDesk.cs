@@ -12,6 +12,8 @@ public enum MatterKind
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
     Minutes,
+    /// <summary>A study item to remove from another platform by hand.</summary>
+    Platform,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
     Term, Transfer,

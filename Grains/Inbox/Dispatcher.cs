@@ -330,7 +330,7 @@ public sealed partial class Dispatcher(
         var path = lines[0].Place switch
         {
             ['g', '-', ..] => $"/room/{said}",
-            ['c', '-', ..] => "/",
+            ['c', '-', ..] or Study.ReadingReminders.Place => "/",
             ['q', '-', ..] => $"/ask/{lines[0].Place}",
             ['s', '-', ..] => $"/study/{said}",
             ['t', '-', ..] => $"/transfer/{lines[0].Place}",

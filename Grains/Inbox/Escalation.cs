@@ -21,6 +21,8 @@ public enum Urgency
     Never,
     /// <summary>At once and at any hour, unless a page that is open shows it: what an organisation has to tell everybody. Lapses after two days.</summary>
     Emergency,
+    /// <summary>At a time that the member chose, even in quiet hours. Lapses after ten minutes.</summary>
+    Chosen,
 }
 
 /// <summary>When nobody's phone rings, by the hub's calendar. The start is included, the end is not.</summary>
@@ -117,7 +119,7 @@ internal static class Escalation
 
         // Who is summoned a moment before the quiet hours is called, however long an open page had to show it.
         var rings = now - begins > Late ? now : line is { Urgency: Urgency.Now, RangAt: null } ? line.At : begins;
-        var wakes = line.Urgency is Urgency.Security or Urgency.Emergency || (line.IsEmergency && line.FoundersToday is null);
+        var wakes = line.Urgency is Urgency.Security or Urgency.Emergency or Urgency.Chosen || (line.IsEmergency && line.FoundersToday is null);
         return !wakes && quiet.EndAfter(rings, days.Calendar) is { } end && end > now ? new Move(Step.Wait, end)
             : new Move(line.RangAt is null ? Step.Message : Step.Sms);
     }
@@ -127,6 +129,7 @@ internal static class Escalation
     {
         Urgency.Now or Urgency.Meeting => line.EndsAt ?? line.At,
         Urgency.Soon => line.At.AddDays(3),
+        Urgency.Chosen => line.At.AddMinutes(10),
         Urgency.Emergency => line.At.AddDays(2),
         Urgency.Digest => NextDigest(NextDigest(line.At, days), days),
         _ => line.At.AddDays(1),

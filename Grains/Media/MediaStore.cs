@@ -17,6 +17,8 @@ public enum MediaPurpose
 {
     Original,
     Thumb,
+    /// <summary>A picture in a study item's text.</summary>
+    Illustration,
     Voice,
     Video,
     File,
@@ -96,6 +98,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 select 1 from message e
                 where e.gathering = m.gathering and e.kind = 'Message' and e.author = m.owner and e.client_id is not null
                     and e.body like '%"media":"' || m.id || '"%')
+            and not exists (select 1 from study_item e where e.id = m.gathering and e.body like '%(' || m.id || ' %')
+            and not exists (select 1 from study_text e where e.item = m.gathering and e.body like '%(' || m.id || ' %')
             and not exists (
                 select 1 from consultation_entry e
                 where e.consultation = m.consultation and e.kind = 'Message' and e.author = m.owner

@@ -112,8 +112,9 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("corrections", "更正申请", ["correction"], """
             select field, about, was, wanted, reason, filed_at, state, answer, decided_at from correction where member = @Member order by filed_at
             """),
-        new("study", "学习", ["study_item", "study_opened", "study_choice", "study_writer", "study_review"], """
-            select 'opened' as what, t.title, '' as text, o.at from study_opened o join study_text t on t.item = o.item and t.version = o.version where o.member = @Member
+        new("study", "学习", ["study_item", "study_opened", "study_choice", "study_writer", "study_review", "reading_reminder"], """
+            select 'opened' as what, t.title, '' as text, o.at from study_opened o join study_item i on i.id = o.item join study_text t on t.item = i.id and t.version = i.version where o.member = @Member
+            union all select 'reminder', '', '', r.next_at from reading_reminder r where r.member = @Member
             union all select 'article', i.title, i.body, i.edited_at from study_item i where i.member = @Member
             union all select c.kind, coalesce(n.name, c.value), '', null from study_choice c left join node n on n.id = c.value where c.member = @Member
             union all select 'wrote', i.title, '', i.edited_at from study_writer w join study_item i on i.id = w.item where w.member = @Member

@@ -373,6 +373,12 @@ public static class Rulebook
     public static readonly Refusal StudyNewsFull = new("study.news-full", "这一天已有 3 条动态，请换一天。", "That day has 3 pieces of news already. Choose another day.");
     public static readonly Refusal StudyUrgentReason = new("study.urgent-reason", "紧急发布须写明理由，至少 10 个字。", "An emergency needs a reason of at least 10 characters.", 400);
     public static readonly Refusal StudyUrgentFull = new("study.urgent-full", "今天已经紧急发布 2 次，其他内容请按平常的程序发布。", "Two emergencies were published today. Everything else goes the usual way.");
+    public static readonly Refusal StudyImportType = new("study.import-type", "读不了这个文件。请选 Word（.docx）、Markdown、HTML 文件或图片；旧版或加密的 Word 文件请先另存为 .docx。", "This file can't be read. Choose a Word (.docx), Markdown or HTML file, or a picture. Save an old or locked Word file as .docx first.", 415);
+    public static readonly Refusal StudyImportSize = new("study.import-size", "文件不能超过 20 MB，解压后不能超过 100 MB。", "A file can be up to 20 MB, and up to 100 MB unpacked.", 413);
+    public static readonly Refusal StudyImportLength = new("study.import-length", "文件太长或太复杂。一次最多导入 20000 个字、50 张图片，请分成几篇。", "This file is too long or too complex. Split it into parts of up to 20,000 characters and 50 pictures.", 413);
+    public static readonly Refusal StudyPicture = new("study.picture", "正文里有一张图片不属于这一篇。请删掉那一行，重新插入图片。", "A picture in the text doesn't belong to this item. Delete its line and add the picture again.", 400);
+    public static readonly Refusal StudyNotOpen = new("study.not-open", "只有已经发布、向所有人开放的内容才能发到其他平台。", "Only a released item that is open to everyone can go to other platforms.");
+    public static readonly Refusal StudyNoPlatforms = new("study.no-platforms", "还没有接入其他平台，请联系系统管理员。", "No other platforms are connected. Ask your system administrator.");
     public static readonly Refusal StudyPolicy = new("study.policy", "审核人数为 1 到 3 人，只有支部可以不设审核。", "There are 1 to 3 reviewers. Only a branch may go without.", 400);
     public static readonly Refusal StudyChoices = new("study.choices", "最多选 10 个主题，关注 20 个组织。", "Choose at most 10 topics and 20 organisations.", 400);
     public static readonly Refusal StudyArticles = new("study.articles", "你有 5 篇投稿还在等答复，请稍后再投。", "Five of your articles still wait for an answer. Please send the next one later.");

@@ -19,7 +19,8 @@ public sealed record ReadingLine(DateOnly Day, string? Item, string? Title, long
 /// <param name="Week">Seconds since Monday.</param>
 /// <param name="Days">The last four weeks, the latest first.</param>
 /// <param name="Lines">What it was, the latest first.</param>
-public sealed record ReadingView(int Goal, long Week, IReadOnlyList<ReadingDay> Days, IReadOnlyList<ReadingLine> Lines);
+/// <param name="Reminder">The minute of the day at which the reader is reminded; absent: never.</param>
+public sealed record ReadingView(int Goal, long Week, IReadOnlyList<ReadingDay> Days, IReadOnlyList<ReadingLine> Lines, int? Reminder);
 
 /// <summary>A goal of the reader's own; 0 takes it away.</summary>
 public sealed record SetGoal(int Minutes);
@@ -45,7 +46,9 @@ public sealed class OwnReading(CommandRunner commands, HubDatabase database, Hub
             from reading r left join study_item i on i.id = r.item left join study_text t on t.item = i.id and t.version = i.version
             where r.member = {member} and r.day >= {since} order by r.day desc, r.nth desc limit {Paging.Most}
             """, cancellation);
-        return new ReadingView(goal is null ? 0 : int.Parse(goal, null), days.Where(day => day.Day >= monday).Sum(static day => day.Read + day.Heard), days, lines);
+        var reminder = await database.First<long?>($"select minute from reading_reminder where member = {member}", cancellation);
+        return new ReadingView(
+            goal is null ? 0 : int.Parse(goal, null), days.Where(day => day.Day >= monday).Sum(static day => day.Read + day.Heard), days, lines, (int?)reminder);
     }
 
     public async Task<Refusal?> Aim(string member, SetGoal asked)

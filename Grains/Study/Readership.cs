@@ -30,7 +30,9 @@ public sealed record StudyBrief(
 /// <param name="Corrected">What has been corrected since the member opened it.</param>
 /// <param name="Pick">What to read today; absent for another week, or where there is nothing.</param>
 /// <param name="Replies">What others have lately answered to the member, the latest first.</param>
-public sealed record StudyWeek(DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies);
+/// <param name="OnTopic">The ids of the items on the member's topics, which Today shows first.</param>
+public sealed record StudyWeek(
+    DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies, string[] OnTopic);
 
 /// <summary>A page with one item.</summary>
 /// <param name="Text">Absent where it was withdrawn.</param>
@@ -94,7 +96,7 @@ public sealed class Readership(
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
         if (monday is not null)
         {
-            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, []);
+            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], []);
         }
 
         var urgent = Merge((await shelves.Today()).Urgent, reading, now).Where(it => it.UrgentAt > now - Shelves.UrgentFor && !own.Opened.ContainsKey(it.Id));
@@ -103,7 +105,7 @@ public sealed class Readership(
         return new StudyWeek(
             first, StudyRules.NumberOf(first), [.. items.Select(brief)], [.. urgent.Select(brief)],
             [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))], pick is null ? null : brief(pick),
-            await Replies(by, reading, now, cancellation));
+            await Replies(by, reading, now, cancellation), [.. items.Where(own.IsOnTopic).Select(static it => it.Id)]);
     }
 
     /// <summary>The item; null where it is not there for this member.</summary>
@@ -205,7 +207,7 @@ public sealed class Readership(
             return null;
         }
 
-        var items = Merge(await database.Query<Placed>($"{Shelves.Select} where i.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Most}", cancellation), reading, clock.Now());
+        var items = Merge(await database.Query<Placed>($"{Shelves.Select} where t.studio = {studio.Id} and i.withdrawn_at is null order by p.at desc limit {Paging.Most}", cancellation), reading, clock.Now());
         return reading.Nodes.Contains(studio.Node) || items.Count > 0 ? new StudioPage(studio, [.. items.Select(Brief(own))]) : null;
     }
 
@@ -222,6 +224,9 @@ public sealed class Readership(
         var may = await Door(actor);
         return await shelves.Open(id) is { WithdrawnAt: null } item && item.Places.Any(may);
     }
+
+    /// <summary>Whether time spent on it is reading time. Site news is not counted.</summary>
+    public async ValueTask<bool> IsCounted(Actor actor, string id) => await MayRead(actor, id) && await shelves.Open(id) is { Places: [{ Column: not StudyColumn.News }, ..] };
 
     /// <summary>Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.</summary>
     internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(Actor actor, string[] ids, CancellationToken cancellation)
@@ -334,10 +339,9 @@ public sealed class Readership(
 
         if (own.Topics.Length > 0)
         {
-            string[] wanted = [.. own.Topics.Select(static topic => topic.ToString())];
             // What was opened today stays today's: nobody is led from one to the next.
             if ((await Recent(reading, monday, now)).Find(it =>
-                it.Column != StudyColumn.News && it.Topics.Split(',').Any(wanted.Contains)
+                it.Column != StudyColumn.News && own.IsOnTopic(it)
                 && (!own.Opened.TryGetValue(it.Id, out var opened) || calendar.DateOf(opened.At) == today)) is { } unread)
             {
                 return unread;
@@ -357,7 +361,7 @@ public sealed class Readership(
             select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice where member = {by.Member}
             union all
             select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o join study_item i on i.id = o.item
-            where o.member = {by.Member} and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
+            where o.member = {by.Member} and i.withdrawn_at is null and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
             """, cancellation);
         return new OwnStudy(
             [.. rows.Where(static row => row.Kind == "Topic").Select(static row => Enum.Parse<StudyTopic>(row.Item)).Order()],
@@ -371,7 +375,10 @@ public sealed class Readership(
 internal sealed record ItemDoor(StudyText Text, bool Officer);
 
 /// <summary>What a member has chosen and opened.</summary>
-internal sealed record OwnStudy(StudyTopic[] Topics, string[] Follows, Dictionary<string, OwnRow> Opened);
+internal sealed record OwnStudy(StudyTopic[] Topics, string[] Follows, Dictionary<string, OwnRow> Opened)
+{
+    public bool IsOnTopic(Placed item) => Topics.Any(topic => item.Topics.Split(',').Contains(topic.ToString()));
+}
 
 /// <param name="Now">The version that readers see now.</param>
 [method: ExplicitConstructor]

@@ -90,7 +90,11 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
 
     public async Task<Refusal?> Clear()
     {
-        var refusal = await commands.Run(new Changes().May($"update reading set item = null where member = {Id}"), Id);
+        // A current emergency stays opened, or it would return to the top.
+        var changes = new Changes().May($"update reading set item = null where member = {Id}").May($"""
+            delete from study_opened where member = {Id} and item not in (select id from study_item where urgent_at > {clock.Now() - Shelves.UrgentFor})
+            """);
+        var refusal = await commands.Run(changes, Id);
         if (refusal is null)
         {
             await OnActivateAsync(CancellationToken.None);

@@ -2,9 +2,11 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Desks;
 using Grains.Gateways;
+using Grains.Media;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;
+using Grains.Study.Platforms;
 using Grains.Text;
 using Grains.Time;
 using Storage;
@@ -55,6 +57,8 @@ public sealed record WorkingItem(
     /// <summary>Asked in the daily quiz once it is released.</summary>
     public QuizQuestion[] Questions => QuizRules.Read(Quiz);
 
+    internal bool IsClosed => WithdrawnAt is not null || Stage == StudyStage.Refused;
+
     internal WorkingText Text => new(Column, Title, Body, Author, Source, Link, Reprint);
 }
 
@@ -63,6 +67,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 {
     internal const string Notice = "study";
     private const int StudiosMost = 50;
+    private const string WithdrawnTitle = "已撤回";
 
     /// <summary>The revision that is stored now. Sent again after a lost answer it is the same.</summary>
     public async Task<(Refusal? Refusal, long Revision)> Save(Actor by, string id, SaveItem asked)
@@ -87,7 +92,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? Rulebook.StudyTitle
             : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? Rulebook.StudyText
             : new[] { text.Author, text.Source, reason }.Any(static it => PlainText.CodePoints(it) > StudyRules.ReasonCodePoints) || text.Link.Length > 1_000 ? Rulebook.Invalid
-            : item is { WithdrawnAt: not null } or { Stage: StudyStage.Refused } ? Rulebook.StudyStage
+            : item is { IsClosed: true } ? Rulebook.StudyStage
             : asked.Studio is not null && (await Studio(asked.Studio))?.Node != node ? Rulebook.NotFound
             : null);
         if (refusal is not null)
@@ -121,8 +126,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     /// <summary>Asks somebody else to release it.</summary>
     public Task<Refusal?> Submit(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
         StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
-        : item.Stage != StudyStage.Writing ? Rulebook.StudyStage
-        : (StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions)) is { } lacks ? lacks
+        : item.Stage != StudyStage.Writing || item.IsClosed ? Rulebook.StudyStage
+        : await AskReady(item) is { } lacks ? lacks
         : item.Version > 0 && item.Reason.Length == 0 ? Rulebook.StudyReason
         : await Told(Change(item, StudyActions.Submit).Must($"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"), item));
 
@@ -130,9 +135,14 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     public Task<Refusal?> Release(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
     {
         var (refusal, isLast) = await AskRelease(by, item);
+        var needed = await Reviewers(item.Node, item.Kind);
         return refusal is not null ? refusal
             : isLast ? await Publish(item, by, now, urgent: null)
-            : Change(item, StudyActions.Approve).Must($"insert into study_review (item, revision, member, at) values ({id}, {item.Revision}, {by.Member}, {now})");
+            // If another approval arrives first and makes this one the last, it is decided again and releases the item.
+            : Change(item, StudyActions.Approve).Must($"""
+                insert into study_review (item, revision, member, at) select {id}, {item.Revision}, {by.Member}, {now}
+                where (select count(*) from study_review where item = {id} and revision = {item.Revision}) + 1 < {needed}
+                """);
     });
 
     /// <summary>Whether the next step towards the readers is this officer's.</summary>
@@ -160,7 +170,9 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             : item.Version == 0 ? Rulebook.StudyStage
             : !IsReason(why) ? Rulebook.StudyReason
             : Seen(TellAuthor(Change(item, StudyActions.Withdraw), item)
-                .Must($"update study_item set withdrawn_at = {now}, withdrawn_why = {why} where id = {id} and withdrawn_at is null")
+                .Must($"update study_item set withdrawn_at = {now}, withdrawn_why = {why}, version = version + 1 where id = {id} and withdrawn_at is null")
+                .Must(EmptyText(id, now))
+                .May(PlatformPosts.Follow(id, now))
                 .May($"delete from quiz_question where item = {id}")
                 .May($"update inbox set next_at = null where place = {id} and next_at is not null"), id));
     });
@@ -169,12 +181,11 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     public Task<Refusal?> Urgent(Actor by, string id, StepWhy asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
     {
         var why = PlainText.Clean(asked.Why);
-        var today = calendar.At(calendar.DateOf(now), TimeOnly.MinValue);
         return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
             : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? Rulebook.StudyStage
             : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? Rulebook.StudyUrgentReason
             : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? Rulebook.StudyReason
-            : await database.First<long>($"select count(*) from study_item where node = {item.Node} and urgent_at >= {today}") >= StudyRules.UrgentMost ? Rulebook.StudyUrgentFull
+            : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost ? Rulebook.StudyUrgentFull
             : await Told(await Publish(item, by, now, why), item);
     });
 
@@ -229,6 +240,10 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     public async Task<WorkingItem?> Open(Actor by, string id, CancellationToken cancellation = default) =>
         await Find(id, cancellation) is { } item && StudyRules.AskOversee(by, item.Path) is null ? item : null;
 
+    /// <summary>Null if the officer may change the item's working text.</summary>
+    public async Task<Refusal?> AskEdit(Actor by, string id, CancellationToken cancellation = default) =>
+        await Open(by, id, cancellation) is not { } item ? Rulebook.NotFound : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? Rulebook.StudyStage : null);
+
     /// <summary>Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.</summary>
     public Task<IReadOnlyList<WorkingItem>> Week(string node, DateOnly monday, CancellationToken cancellation = default)
     {
@@ -239,11 +254,6 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             order by coalesce(p.at, i.plan_at, i.edited_at), i.id limit {Paging.Most}
             """, cancellation);
     }
-
-    /// <summary>How many opened each of the node's items of that week.</summary>
-    public async Task<IReadOnlyDictionary<string, long>> Openings(IEnumerable<string> items, CancellationToken cancellation = default) =>
-        (await database.Query<(string Item, long Members)>($"select item, count(*) as members from study_opened where item in {items.ToArray()} group by item", cancellation))
-            .ToDictionary(static it => it.Item, static it => it.Members);
 
     public Task<int> Reviewers(string node, NodeKind kind) => Reviewers(node, kind, default);
 
@@ -274,7 +284,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         // It waits right above where nobody but its writer could release it, and where nobody has signed an emergency in time.
         Sql which = $"""
-            ((i.stage = 'Review' and not exists (select 1 from study_writer w where w.item = i.id and w.member = {officer.Member})
+            ((i.stage = 'Review' and i.withdrawn_at is null and not exists (select 1 from study_writer w where w.item = i.id and w.member = {officer.Member})
                     and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = {officer.Member})
                     and (i.node in {own} or (n.parent in {own} and not exists (
                         select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
@@ -290,11 +300,11 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     /// <summary>An item that was released as it stands, as a demo tenant has it.</summary>
     public static RelationWrite[] Published(
-        string id, string node, StudyColumn column, string title, string body, string topics, string link, string editor, DateTimeOffset at, QuizQuestion[] questions) =>
+        string id, string node, StudyColumn column, string title, string body, string topics, string link, string editor, DateTimeOffset at, QuizQuestion[] questions, bool open = false) =>
     [
         .. Seen(Quiz.Release(new Changes(), id, questions).Must($"""
             insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, plan_at, reason, edited_name, edited_at, version, quiz)
-            values ({id}, {node}, {column}, {StudyStage.Released}, 1, {title}, {body}, {""}, {""}, {link}, 0, 0, {topics}, {at}, {""}, {editor}, {at}, 1, {QuizRules.Write(questions)})
+            values ({id}, {node}, {column}, {StudyStage.Released}, 1, {title}, {body}, {""}, {""}, {link}, 0, {open}, {topics}, {at}, {""}, {editor}, {at}, 1, {QuizRules.Write(questions)})
             """)
             .Must(TextOf(id, column, body, "", editor, at))
             .Must($"insert into study_place (node, item, col, at) values ({node}, {id}, {column}, {at})"), id).Writes,
@@ -343,10 +353,19 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
                 (select count(*) from study_review where item = {item.Id} and revision = {item.Revision} and member = {by.Member}) as did
             """);
         return (StudyRules.AskOversee(by, item.Path)
-            ?? (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing) ? Rulebook.StudyStage
+            ?? (item.IsClosed || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing)) ? Rulebook.StudyStage
             : needed > 0 && (wrote > 0 || item.Member == by.Member) ? Rulebook.StudyOwn
             : did > 0 ? Rulebook.StudyStage
             : null), approved + 1 >= needed);
+    }
+
+    private async Task<Refusal?> AskReady(WorkingItem item) =>
+        StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions) ?? (await OwnsPictures(item) ? null : Rulebook.StudyPicture);
+
+    private async Task<bool> OwnsPictures(WorkingItem item)
+    {
+        var stored = await database.Query<(string Id, int Width, int Height)>($"select id, width, height from media where gathering = {item.Id} and purpose = {MediaPurpose.Illustration}");
+        return Prose.Pictures(item.Body).All(it => stored.Contains((it.Id, it.Width, it.Height)));
     }
 
     private async Task<string?> TitleOf(WorkingItem item) =>
@@ -358,9 +377,14 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         // What readers have seen stays where it is.
         var at = item.At is { } shown && shown <= now ? shown : urgent is null && item.PlanAt > now ? item.PlanAt.Value : now;
         var author = item.Author.Length > 0 ? item.Author : item.MemberName ?? "";
-        if ((StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions)) is { } lacks)
+        if (await AskReady(item) is { } lacks)
         {
             return lacks;
+        }
+
+        if (item.Version > 0 && item.Reason.Length == 0)
+        {
+            return Rulebook.StudyReason;
         }
 
         if (urgent is null && item.UrgentAt is null && await Full(item.Node, item.Id, item.Column, at) is { } full)
@@ -368,7 +392,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             return full;
         }
 
-        Sql room = urgent is null && item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at) : $"1 = 1";
+        var room = urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.UrgentMost}"
+            : item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at) : (Sql)$"1 = 1";
         var changes = Change(item, urgent is null ? StudyActions.Release : StudyActions.Urgent).Must($"""
             update study_item set stage = {StudyStage.Released}, version = version + 1, answer = '', urgent_at = coalesce(urgent_at, {(urgent is null ? null : (DateTimeOffset?)now)}),
                 urgent_by = coalesce(urgent_by, {(urgent is null ? null : by.Member)}), urgent_why = coalesce(urgent_why, {urgent})
@@ -379,6 +404,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             insert into study_place (node, item, col, at) values ({item.Node}, {item.Id}, {item.Column}, {at})
             on conflict (node, item) do update set col = excluded.col, at = excluded.at
             """)
+            .May(PlatformPosts.Follow(item.Id, now))
             .May($"delete from study_writer where item = {item.Id}")
             .May($"update study_item set reason = '', plan_at = {at} where id = {item.Id}");
         if (urgent is not null)
@@ -396,6 +422,16 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             open, topics, studio, {editor}, case when version > 1 then reason else '' end, {at}
         from study_item where id = {item}
         """;
+
+    /// <summary>A withdrawn item's last version. Lists all over the hub show the current version's title, so this clears them all.</summary>
+    private static Sql EmptyText(string item, DateTimeOffset at) => $"""
+        insert into study_text (item, version, title, body, lead, minutes, author, source, link, reprint, open, topics, editor, reason, at)
+        select i.id, i.version, {WithdrawnTitle}, '', '', 0, '', '', '', 0, t.open, '', '', '', {at}
+        from study_item i join study_text t on t.item = i.id and t.version = i.version - 1 where i.id = {item}
+        """;
+
+    private Sql UrgentToday(string node, DateTimeOffset now) =>
+        $"select count(*) from study_item u where u.node = {node} and u.urgent_at >= {calendar.At(calendar.DateOf(now), TimeOnly.MinValue)}";
 
     private async Task<Refusal?> Full(string node, string item, StudyColumn column, DateTimeOffset at) =>
         await database.First<long>($"select case when {Room(node, item, column, at)} then 1 else 0 end") > 0 ? null
@@ -423,7 +459,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     private static Changes TellAuthor(Changes changes, WorkingItem item) => item.Member is { } member ? changes.Tell(member, Notice, item.Id) : changes;
 
     /// <summary>Who may take the next step finds it on their desk.</summary>
-    private async Task<Changes> Told(Changes changes, WorkingItem item)
+    internal async Task<Changes> Told(Changes changes, WorkingItem item)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         foreach (var member in await database.Query<string>($"""
@@ -461,4 +497,6 @@ public static class StudyActions
     public const string Policy = "study.policy";
     public const string Studio = "study.studio";
     public const string Article = "study.article";
+    public const string Post = "study.post";
+    public const string PostRemoved = "study.post-removed";
 }

@@ -31,6 +31,9 @@ internal static class SimulateCommand
                   Mail__Host=127.0.0.1 Mail__Port={simulator.Mail.Port} Mail__Tls=false Mail__From=hub@example.cn
                   Sms__Gateway={url}{SmsPlayed.Path} Sms__Secret={SmsPlayed.Secret}
 
+                  other platforms for study items:
+                  Platforms__Gateway={url}{PlatformsPlayed.Path} Platforms__Secret={PlatformsPlayed.Secret}
+
                 """);
             await app.WaitForShutdownAsync(cancellation);
             return ExitCode.Done;

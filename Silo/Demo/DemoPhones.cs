@@ -16,6 +16,8 @@ internal static class DemoPhones
         }
 
         var phones = await Simulator.StartAsync(new Simulator(TimeProvider.System), 0, cancellation);
+        configuration["Platforms:Gateway"] ??= phones.Urls.First() + PlatformsPlayed.Path;
+        configuration["Platforms:Secret"] ??= PlatformsPlayed.Secret;
         configuration["WeCom:Base"] = phones.Urls.First();
         configuration["WeCom:Corp"] = "demo";
         configuration["WeCom:Agent"] = "1";

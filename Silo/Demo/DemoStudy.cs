@@ -1,5 +1,6 @@
 using System.Globalization;
 using Grains.Commands;
+using Grains.Media;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Study;
@@ -17,6 +18,7 @@ namespace Silo.Demo;
 internal static class DemoStudy
 {
     private const string Start = "===";
+    private const string Picture = "probation.jpg";
     private static readonly TimeOnly Appears = new(7, 30);
 
     internal sealed record Entry(StudyColumn Column, string Title, int WeeksAgo, int Day, string Node, string Topics, string Link, string Body);
@@ -30,18 +32,41 @@ internal static class DemoStudy
         foreach (var (nth, entry) in Read().Index())
         {
             var node = plan.Nodes.First(node => node.Name == entry.Node);
-            var editor = plan.Members.First(member => member.Id == plan.Offices.First(office => office.Node == node.Id && office.Role == Role.Secretary).Member).Name;
+            var editor = plan.Members.First(member => member.Id == plan.Offices.First(office => office.Node == node.Id && office.Role == Role.Secretary).Member);
             var planned = calendar.At(monday.AddDays((-7 * entry.WeeksAgo) + entry.Day - 1), Appears);
             // On a Monday this week's are there as well.
             var at = planned < now ? planned : now.AddMinutes(-1 - nth);
-            changes.Write(StudyService.Published($"s-demo{nth:D18}", node.Id, entry.Column, entry.Title, entry.Body, entry.Topics, entry.Link, editor, at, [.. questions[entry.Title]]));
+            var id = $"s-demo{nth:D18}";
+            var body = entry.Body.Contains(Picture, StringComparison.Ordinal)
+                ? entry.Body.Replace(Picture, await StorePictureAsync(database, editor.Id, id), StringComparison.Ordinal) : entry.Body;
+            changes.Write(StudyService.Published(
+                id, node.Id, entry.Column, entry.Title, body, entry.Topics, entry.Link, editor.Name, at, [.. questions[entry.Title]],
+                open: entry.Column == StudyColumn.Basics));
         }
 
+        changes.May(Readers(plan.Nodes.First(static node => node.Name == DemoTree.Headquarters).Path, calendar.At(monday, TimeOnly.MinValue)));
         await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
         if (await journal.AppendAsync(new RelationFacts { Writes = changes.Writes }) is var outcome and not Commit.Done)
         {
             throw new InvalidOperationException($"The demo's reading could not be published: {outcome}.");
         }
+    }
+
+    /// <summary>Some members have opened the root's items of this week. None of the demo's sign-ins is among them.</summary>
+    private static Sql Readers(string headquarters, DateTimeOffset monday) => $"""
+        insert into study_opened (member, item, version, place, at)
+        select r.id, i.id, 1, case when r.nth % 3 = 0 then 400 else 1000 end, i.plan_at
+        from (
+            select m.id, row_number() over (order by m.id) as nth from member m join node b on b.id = m.node
+            where b.path not like {headquarters + "%"} and m.id not in (select member from office) order by m.id limit 400
+        ) r, study_item i join node n on n.id = i.node
+        where n.parent is null and i.plan_at >= {monday} and i.col <> {StudyColumn.News} and r.nth % 25 < length(i.title)
+        """;
+
+    private static async Task<string> StorePictureAsync(HubDatabase database, string editor, string item)
+    {
+        await using var jpeg = typeof(DemoStudy).Assembly.GetManifestResourceStream(Picture)!;
+        return (await new MediaStore(database, TimeProvider.System).SaveAsync(new NewMedia(editor, item, MediaPurpose.Illustration, null, "image/jpeg", 900, 300), jpeg)).Id;
     }
 
     /// <summary><c>quiz.txt</c>: <c>===</c> and an item's title, then its questions with an empty line between. <c>*</c> is the right option, <c>&gt;</c> says why.</summary>

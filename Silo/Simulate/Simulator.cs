@@ -70,6 +70,8 @@ internal sealed class Simulator(TimeProvider clock)
 
     public WebPushPlayed Push { get; } = new();
 
+    public PlatformsPlayed Platforms { get; } = new();
+
     public MailPlayed Mail { get; private set; } = null!;
 
     public DateTimeOffset Now => clock.GetUtcNow();
@@ -130,6 +132,7 @@ internal sealed class Simulator(TimeProvider clock)
         WeComPlayed.Map(app, this);
         DingTalkPlayed.Map(app, this);
         FeishuPlayed.Map(app, this);
+        Platforms.Map(app, this);
         SmsPlayed.Map(app, this);
         Push.Map(app, this);
     }

@@ -14,6 +14,34 @@ public sealed partial class PhoneTests
     private static readonly string Talk = Chat.IdOf(Tenant.Branch);
 
     [Fact]
+    public async Task A_reading_reminder_rings_only_at_the_time_the_member_has_set()
+    {
+        const string Route = "/api/me/reading/reminder";
+        using var member = await hub.SignInAsync(Tenant.Member);
+        (await member.PostAsync(Route, """{"minute":1440}""")).Expect(HttpStatusCode.BadRequest);
+        (await member.PostAsync(Route, """{"minute":1350}""")).Expect(HttpStatusCode.NoContent);
+        Assert.Equal(1350, (await member.GetAsync("/api/me/reading")).Json.GetProperty("reminder").GetInt32());
+
+        // From 12:00 to 22:30, which is in the quiet hours.
+        Assert.Empty(await AfterAsync(629));
+        Assert.Equal("Member", Assert.Single(await AfterAsync(1)).User);
+        Assert.Empty(await AfterAsync(0));
+        // The hub was down at 22:30 the next day.
+        Assert.Empty(await AfterAsync(25 * 60));
+        Assert.Single(await AfterAsync(23 * 60));
+        (await member.PostAsync(Route)).Expect(HttpStatusCode.NoContent);
+        Assert.Empty(await AfterAsync(24 * 60));
+
+        async Task<IReadOnlyList<Silo.Simulate.Rung>> AfterAsync(int minutes)
+        {
+            hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
+            await hub.Services.GetRequiredService<Grains.Study.ReadingReminders>().Wake(hub.GrainFactory, hub.Clock.GetUtcNow(), default);
+            var before = _provider.Rung.Count;
+            return [.. (await RoundAsync()).Skip(before)];
+        }
+    }
+
+    [Fact]
     public async Task An_answer_rings_after_ten_minutes_and_one_tap_leads_to_it()
     {
         var answer = await AnswerAsync();

@@ -87,6 +87,8 @@ public static class Rehearsals
             "POST /api/study/quiz" => """{"again":false}""",
             // Nobody was asked anything on that day.
             "POST /api/study/quiz/answer" => """{"day":"2026-01-01","nth":1,"choice":0}""",
+            "POST /api/study/items/{id}/together" => $$"""{"requestId":"{{Moves.Request()}}","node":"{{Tenant.Branch}}"}""",
+            "POST /api/study/items/{id}/platforms" or "POST /api/study/items/{id}/platforms/removed" => $$"""{"requestId":"{{Moves.Request()}}","platform":"weibo"}""",
             "POST /api/study/items/{id}/read" => """{"version":1,"place":0}""",
             "POST /api/study/items/{id}/work" => """{"revision":0,"column":"basics","title":"改"}""",
             _ when path.StartsWith("/api/study/items/", StringComparison.Ordinal) =>

@@ -18,6 +18,8 @@ public sealed class WebNode : IAsyncDisposable
 
     private WebNode(WebApplication app) => _app = app;
 
+    public IServiceProvider Services => _app.Services;
+
     public string Origin => _app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
 
     public static async Task<WebNode> StartAsync(HubServer hub)

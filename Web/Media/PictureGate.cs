@@ -16,7 +16,7 @@ namespace Web.Media;
 /// <summary>Who may put a picture into a gathering, a consultation or a dossier and who may see one.</summary>
 public sealed class PictureGate(
     GatheringDoor door, ConsultationQueries consultations, TransferQueries transfers, IOrganisationStore organisation, MediaStore media,
-    LogQueries log, Reflections reflections, ChatQueries chats, TimeProvider clock) : IFeature
+    LogQueries log, Reflections reflections, StudyPictures illustrations, ChatQueries chats, TimeProvider clock) : IFeature
 {
     /// <summary>Null: the member may speak there now. Someone the roster does not cover is told that it is not there.</summary>
     public async Task<Refusal?> AskUploadAsync(string gathering, string member, CancellationToken cancellation)
@@ -114,6 +114,8 @@ public sealed class PictureGate(
 
     private async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) => row switch
     {
+        { Purpose: MediaPurpose.Illustration, Gathering: { } item } =>
+            await organisation.Actor(member, cancellation) is { } reader && await illustrations.MaySee(reader, item, row.Id, cancellation),
         { Gathering: { } item } when StudyRules.IsItem(item) =>
             await organisation.Actor(member, cancellation) is { } actor && await reflections.MayHear(actor, item, row.Owner, row.Id, cancellation),
         { Gathering: { } chat } when Chat.Is(chat) => await MaySeeInChatAsync(row, chat, member, cancellation),

@@ -11,7 +11,7 @@ public sealed class ReadingReports(Readership readers, IGrainFactory grains, Tim
 
     public async ValueTask Beat(LiveConnection page, string item, bool heard)
     {
-        if (!_beats.Beat(page.Member, page.Session, item, heard, clock.Now()) && await readers.MayRead(page.Actor, item))
+        if (!_beats.Beat(page.Member, page.Session, item, heard, clock.Now()) && await readers.IsCounted(page.Actor, item))
         {
             _beats.Open(page.Member, page.Session, item, clock.Now());
         }

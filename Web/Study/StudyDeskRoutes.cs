@@ -44,7 +44,8 @@ public sealed class StudyDeskRoutes : IRoutes
         await organisation.Node(id, cancellation) is { } node && StudyRules.AskOversee(by, node.Path) is null ? node : null;
 
     private static async Task<Answer<StudyDeskView>> Week(
-        string id, Acting by, StudyService study, Reflections reflections, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock, DateOnly? week, CancellationToken cancellation)
+        string id, Acting by, StudyService study, StudyFigures figures, Reflections reflections, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock,
+        DateOnly? week, CancellationToken cancellation)
     {
         if (await Seen(id, by, organisation, cancellation) is not { } node)
         {
@@ -53,11 +54,13 @@ public sealed class StudyDeskRoutes : IRoutes
 
         var monday = StudyRules.MondayOf(week ?? calendar.DateOf(clock.GetUtcNow()));
         var items = await study.Week(id, monday, cancellation);
-        var opened = await study.Openings(items.Select(static item => item.Id), cancellation);
-        var said = await reflections.Counts([.. items.Select(static item => item.Id)], cancellation);
+        string[] ids = [.. items.Select(static item => item.Id)];
+        var opened = await figures.OfItems(ids, cancellation);
+        var said = await reflections.Counts(ids, cancellation);
         return new StudyDeskView(
             monday, StudyRules.NumberOf(monday), StudyRules.AskPublish(by, id) is null, await study.Reviewers(id, node.Kind), StudyRules.MayGoWithout(node.Kind),
-            await study.Studios(id, cancellation), [.. items.Select(item => DeskItemView.Of(item, opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id)))]);
+            await study.Studios(id, cancellation), [.. items.Select(item => DeskItemView.Of(item, opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id)))],
+            node.Name, await figures.Below(id, ids, cancellation));
     }
 
     private static async Task<Answer<SavedView>> Save(string id, SaveItem asked, Acting by, StudyService study)
@@ -77,21 +80,20 @@ public sealed class StudyDeskRoutes : IRoutes
 /// <param name="Reviewers">How many have to approve before something is shown.</param>
 /// <param name="MayGoWithout">Whether that may be nobody.</param>
 public sealed record StudyDeskView(
-    DateOnly Monday, int Number, bool MayWrite, int Reviewers, bool MayGoWithout, IReadOnlyList<StudioRow> Studios, DeskItemView[] Items);
+    DateOnly Monday, int Number, bool MayWrite, int Reviewers, bool MayGoWithout, IReadOnlyList<StudioRow> Studios, DeskItemView[] Items, string NodeName, BranchFigures[] Below);
 
 /// <summary>An item in the grid of a week.</summary>
 /// <param name="At">When readers see it, or are to see it; absent: no day is planned.</param>
 /// <param name="Opened">How many have opened it; absent below 5, so that it says nothing of anybody.</param>
+/// <param name="Read">How many have read it to the end; absent below 5.</param>
 /// <param name="Reflections">How many stand below it; absent below 5 as well.</param>
 /// <param name="Article">A member sent it in.</param>
 public sealed record DeskItemView(
-    string Id, StudyColumn Column, StudyStage Stage, string Title, DateTimeOffset? At, long Version, bool Withdrawn, bool Urgent, bool Article, long? Opened, long? Reflections)
+    string Id, StudyColumn Column, StudyStage Stage, string Title, DateTimeOffset? At, long Version, bool Withdrawn, bool Urgent, bool Article, long? Opened, long? Read, long? Reflections)
 {
-    private const int FiguresLeast = 5;
-
-    internal static DeskItemView Of(WorkingItem item, long opened, long reflections) => new(
+    internal static DeskItemView Of(WorkingItem item, ItemFigures? figures, long reflections) => new(
         item.Id, item.Column, item.Stage, item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body), item.At ?? item.PlanAt, item.Version, item.WithdrawnAt is not null,
-        item.UrgentAt is not null, item.MemberName is not null, opened >= FiguresLeast ? opened : null, reflections >= FiguresLeast ? reflections : null);
+        item.UrgentAt is not null, item.MemberName is not null, StudyFigures.Shown(figures?.Opened), StudyFigures.Shown(figures?.Read), StudyFigures.Shown(reflections));
 }
 
 /// <param name="MayWrite">The caller may change it.</param>

@@ -28,6 +28,8 @@ public sealed class StudyRoutes : IRoutes
             Answers.Ok(await reading.Of(context.User.Member(), cancellation)));
         api.MapPost("/me/reading/goal", async (SetGoal asked, HttpContext context, OwnReading reading) =>
             Answers.Done(await reading.Aim(context.User.Member(), asked)));
+        api.MapPost("/me/reading/reminder", async (SetReminder asked, HttpContext context, ReadingReminders reminders) =>
+            Answers.Done(await reminders.Set(context.User.Member(), asked)));
         api.MapPost("/me/reading/clear", async (HttpContext context, IGrainFactory grains) =>
             Answers.Done(await grains.GetGrain<IReadingGrain>(context.User.Member()).Clear()));
         api.MapGet("/study/choices", async (Acting by, Readership readers, CancellationToken cancellation) => Answers.Ok(await readers.Choices(by, cancellation)));

@@ -22,7 +22,8 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
             var known = new Dictionary<string, bool>(StringComparer.Ordinal);
             foreach (var connection in connections.All)
             {
-                if (news.Followers.Contains(connection.Member) || await Concerns(connection.Actor))
+                // Anyone may have an open item on their screen.
+                if (news is { IsGone: true, Item.Open: true } || news.Followers.Contains(connection.Member) || await Concerns(connection.Actor))
                 {
                     connection.Push(message);
                 }

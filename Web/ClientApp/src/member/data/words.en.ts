@@ -124,6 +124,8 @@ const words: typeof zh = {
     'study.pick': "chose the day's reading",
     'study.policy': 'set the number of reviewers',
     'study.studio': 'founded a studio',
+    'study.post': 'sent a study item to another platform',
+    'study.post-removed': 'confirmed a removal from another platform',
     'study.article': 'sent in an article',
     'account.code': 'gave a new sign-in code',
     'message-policy.set': 'decided what messages to phones may do',

@@ -120,6 +120,8 @@ export default {
     'study.pick': '选定今日一读',
     'study.policy': '设定审核人数',
     'study.studio': '设立工作室',
+    'study.post': '把学习内容发到其他平台',
+    'study.post-removed': '确认已在其他平台删除',
     'study.article': '投稿',
     'account.code': '签发新的登录码',
     'message-policy.set': '决定提醒的写法和次数',

@@ -20,6 +20,7 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   consultation: (id) => `/desk/${id}`,
   flags: (id) => (isStudy(id) ? talkPath(id) : `/console/${id}?tab=order`),
   minutes: (id) => `/minutes/${id}`,
+  platform: (id) => `/org/study/${id}`,
   study: (id) => `/org/study/${id}`,
   term: (id) => `/org/offices?node=${id}`,
   transfer: (id) => `/transfer/${id}`,

@@ -59,6 +59,12 @@ const words: typeof zh = {
     act: 'Read',
     line: 'They are final once signed',
   },
+  platform: {
+    one: 'Remove “{title}” from another platform',
+    many: 'Remove {n} items from other platforms, “{title}” first',
+    act: 'Open',
+    line: 'A correction or withdrawal did not go through there',
+  },
   study: {
     one: '“{title}” waits for you',
     many: '{n} study items wait for you, “{title}” first',

@@ -47,6 +47,12 @@ export default {
     act: '看纪要',
     line: '签了才算定稿',
   },
+  platform: {
+    one: '《{title}》要在其他平台手动删除',
+    many: '{n} 篇要在其他平台手动删除，《{title}》在前',
+    act: '去处理',
+    line: '更正或撤回没能同步过去',
+  },
   study: {
     one: '《{title}》等你处理',
     many: '{n} 篇学习内容等你处理，《{title}》在前',

@@ -1,0 +1,39 @@
+using Grains.Rules;
+
+namespace Web.Study.Import;
+
+/// <summary>A file converted to an item's text. Its pictures are stored; the editor decides where the text goes.</summary>
+/// <param name="Title">Empty if the file has none.</param>
+public sealed record ImportedText(string Title, string Body, DroppedCount[] Dropped);
+
+/// <summary>How often the import left something out.</summary>
+public sealed record DroppedCount(Dropped Kind, int Count);
+
+/// <summary>What an import leaves out.</summary>
+public enum Dropped
+{
+    DeletedText,
+    HiddenText,
+    Comments,
+    AuthorData,
+    Scripts,
+    Styles,
+    /// <summary>Frames and text boxes.</summary>
+    Frames,
+    HeadersAndFooters,
+    /// <summary>Charts, formulas, forms, sound and video.</summary>
+    Objects,
+    /// <summary>Pictures that the file only links to.</summary>
+    LinkedPictures,
+    UnreadablePictures,
+    /// <summary>Links that are not https. Their words stay.</summary>
+    Links,
+    /// <summary>Merged cells are split and nested tables flattened. Their words stay.</summary>
+    TableLayout,
+}
+
+/// <summary>Ends an import from anywhere inside a document.</summary>
+internal sealed class ImportRefusedException(Refusal refusal) : Exception(refusal.Rule)
+{
+    public Refusal Refusal => refusal;
+}

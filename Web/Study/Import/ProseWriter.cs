@@ -1,0 +1,223 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using Grains.Rules;
+using Grains.Study;
+using Grains.Text;
+
+namespace Web.Study.Import;
+
+/// <summary>How a run of words is shown.</summary>
+internal readonly record struct RunStyle(bool Strong = false, string? Link = null);
+
+/// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
+internal sealed partial class ProseWriter
+{
+    /// <summary>Readers recurse, so they refuse documents that nest deeper.</summary>
+    public const int MaxDepth = 100;
+    public const int MaxColumns = 63;
+    private const int MaxPictures = 50;
+    private const int MaxIndent = 3;
+
+    private readonly List<string> _lines = [];
+    private readonly List<(RunStyle Style, StringBuilder Words)> _runs = [];
+    private readonly List<(int Line, string Alt, SmallPicture Picture)> _pictures = [];
+    private readonly List<(string Alt, SmallPicture Picture)> _picturesInTable = [];
+    private readonly SortedDictionary<Dropped, int> _dropped = [];
+    private bool _inline;
+    private int _length;
+    private int _picturesTried;
+
+    public string Title { get; set; } = "";
+
+    /// <summary>What the next line with words begins with: a mark, an indent or a list's number.</summary>
+    public string Prefix { get; set; } = "";
+
+    public bool IsEmpty => _lines.Count == 0;
+
+    public static string HeadingMark(int level) => level <= 1 ? "# " : "## ";
+
+    /// <param name="number">Null for a bullet.</param>
+    public static string ListMark(int level, string? number) => new string(' ', 2 * Math.Min(level, MaxIndent)) + number switch
+    {
+        null => level == 0 ? "- " : "◦ ",
+        [] or [.., '、' or '）' or '．'] => number,
+        _ => number + " ",
+    };
+
+    public void Drop(Dropped what) => _dropped[what] = _dropped.GetValueOrDefault(what) + 1;
+
+    public RunStyle Link(RunStyle style, string address)
+    {
+        if (Prose.IsSafe(address))
+        {
+            return style with { Link = new Uri(address).AbsoluteUri.Replace("(", "%28", StringComparison.Ordinal).Replace(")", "%29", StringComparison.Ordinal) };
+        }
+
+        Drop(Dropped.Links);
+        return style;
+    }
+
+    public void Write(string words, RunStyle style = default)
+    {
+        words = Blanks().Replace(words, " ");
+        Count(words.AsSpan().Trim().Length);
+        // Word splits a sentence into runs wherever it was once edited.
+        if (_runs.Count > 0 && _runs[^1].Style == style)
+        {
+            _runs[^1].Words.Append(words);
+        }
+        else
+        {
+            _runs.Add((style, new StringBuilder(words)));
+        }
+    }
+
+    public void EndLine()
+    {
+        if (_inline)
+        {
+            Write(" ");
+        }
+        else if (TakeRuns(plain: Prefix.StartsWith('#')) is { Length: > 0 } words)
+        {
+            // With a no-break space, words that begin like a mark stay words.
+            _lines.Add(Prefix + LeadingMark().Replace(words, "$1\u00A0"));
+            Count(Prefix.Length);
+            Prefix = "";
+        }
+    }
+
+    /// <summary>Begins a paragraph. Inside a table's cell only its number is kept.</summary>
+    public void BeginLine(string prefix)
+    {
+        EndLine();
+        if (_inline)
+        {
+            Write(prefix.TrimStart('#', '>'));
+        }
+        else
+        {
+            Prefix = prefix;
+        }
+    }
+
+    /// <summary>Makes the current line the title, if it is the document's first and fits.</summary>
+    public void OfferTitle()
+    {
+        var words = PlainText.Clean(string.Concat(_runs.Select(static run => run.Words)));
+        if (IsEmpty && !_inline && Title.Length == 0 && PlainText.CodePoints(words) <= StudyRules.TitleCodePoints)
+        {
+            Title = words;
+            _runs.Clear();
+        }
+    }
+
+    /// <param name="rows">For each cell, what writes its content; null for a cell that a merged one covers.</param>
+    public void Table(IEnumerable<IEnumerable<Action?>> rows)
+    {
+        EndLine();
+        if (_inline)
+        {
+            Drop(Dropped.TableLayout);
+            foreach (var cell in rows.SelectMany(static row => row))
+            {
+                cell?.Invoke();
+                EndLine();
+            }
+
+            return;
+        }
+
+        _inline = true;
+        var table = rows.Select(row => row.Select(Cell).ToList()).Where(static row => row.Exists(static cell => cell.Length > 0)).ToList();
+        _inline = false;
+        if (table.Count > 0)
+        {
+            var columns = table.Max(static row => row.Count);
+            Count(table.Sum(row => columns - row.Count));
+            _lines.AddRange(table.Select(row => $"| {string.Join(" | ", row.Concat(Enumerable.Repeat("", columns - row.Count)))} |"));
+            _lines.Add("");
+        }
+
+        _picturesInTable.ForEach(it => Place(it.Alt, it.Picture));
+        _picturesInTable.Clear();
+    }
+
+    public void Picture(byte[]? bytes, string? alt)
+    {
+        if (++_picturesTried > MaxPictures)
+        {
+            throw new ImportRefusedException(Rulebook.StudyImportLength);
+        }
+
+        if (bytes is null || SmallPicture.From(bytes) is not { } picture)
+        {
+            Drop(Dropped.UnreadablePictures);
+        }
+        else if (_inline)
+        {
+            _picturesInTable.Add((alt ?? "", picture));
+        }
+        else
+        {
+            EndLine();
+            Place(alt ?? "", picture);
+        }
+    }
+
+    /// <param name="store">Stores a picture and returns its id.</param>
+    public async Task<ImportedText> Finish(Func<SmallPicture, Task<string>> store)
+    {
+        EndLine();
+        foreach (var (line, alt, picture) in _pictures)
+        {
+            _lines[line] = Prose.PictureLine(new ProsePicture(await store(picture), picture.Width, picture.Height), alt);
+        }
+
+        var body = PlainText.Clean(string.Join('\n', _lines), lines: true);
+        return PlainText.CodePoints(body) > StudyRules.TextCodePoints ? throw new ImportRefusedException(Rulebook.StudyImportLength)
+            : new ImportedText(Title, body, [.. _dropped.Select(static it => new DroppedCount(it.Key, it.Value))]);
+    }
+
+    private void Place(string alt, SmallPicture picture)
+    {
+        _pictures.Add((_lines.Count, alt, picture));
+        _lines.Add("");
+    }
+
+    private string Cell(Action? write)
+    {
+        Count(1);
+        write?.Invoke();
+        return TakeRuns(plain: false);
+    }
+
+    // Stops early, before a huge document fills the memory. A character may be two UTF-16 units.
+    private void Count(int units)
+    {
+        if ((_length += units) > 2 * StudyRules.TextCodePoints)
+        {
+            throw new ImportRefusedException(Rulebook.StudyImportLength);
+        }
+    }
+
+    private string TakeRuns(bool plain)
+    {
+        var line = string.Concat(_runs.Select(run =>
+        {
+            var words = run.Words.Replace('|', '｜').Replace("**", "＊＊").Replace("](", "] (").ToString();
+            return string.IsNullOrWhiteSpace(words) ? words
+                : run.Style.Link is { } link ? $"[{words.Replace('[', '［').Replace(']', '］')}]({link})"
+                : run.Style.Strong && !plain ? $"**{words.Replace('*', '＊')}**"
+                : words;
+        }));
+        _runs.Clear();
+        return Blanks().Replace(line, " ").Trim();
+    }
+
+    [GeneratedRegex(@"[ \t\r\n\u00A0]+")]
+    private static partial Regex Blanks();
+
+    [GeneratedRegex("^(#{1,2}|>) ")]
+    private static partial Regex LeadingMark();
+}

@@ -1,0 +1,58 @@
+using System.Xml;
+using Grains.Organisation;
+using Grains.Rules;
+using Web.Media;
+
+namespace Web.Study.Import;
+
+/// <summary>Converts a DOCX, Markdown or HTML file, or a single picture, to an item's text.</summary>
+internal static class TextImport
+{
+    public const int MaxFileBytes = 20 * 1024 * 1024;
+
+    /// <param name="name">Only tells Markdown from HTML. Everything else is known by its content.</param>
+    /// <exception cref="ImportRefusedException">The file is of another kind, damaged or too large.</exception>
+    public static ProseWriter Read(byte[] file, string? name, CancellationToken cancellation)
+    {
+        var prose = new ProseWriter();
+        try
+        {
+            if (file is [(byte)'P', (byte)'K', 3, 4, ..])
+            {
+                WordReader.Read(file, prose, cancellation);
+            }
+            else if (PictureHeader.Read(file) is not null)
+            {
+                prose.Picture(file, null);
+            }
+            else
+            {
+                ReadText(RosterText.Decode(file).Text, Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
+            }
+        }
+        catch (Exception fault) when (fault is InvalidDataException or IOException or XmlException or FormatException or ArgumentException or NotSupportedException)
+        {
+            throw new ImportRefusedException(Rulebook.StudyImportType);
+        }
+
+        return prose;
+    }
+
+    private static void ReadText(string text, string? extension, HtmlReader reader)
+    {
+        if (string.IsNullOrWhiteSpace(text) || extension == ".docx" || text.Contains('\0', StringComparison.Ordinal)
+            || text.StartsWith("%PDF", StringComparison.Ordinal) || text.StartsWith(@"{\rtf", StringComparison.Ordinal))
+        {
+            throw new ImportRefusedException(Rulebook.StudyImportType);
+        }
+
+        if (extension is ".html" or ".htm" || (extension is not (".md" or ".markdown") && text.AsSpan().TrimStart() is ['<', ..]))
+        {
+            reader.ReadHtml(text);
+        }
+        else
+        {
+            reader.ReadMarkdown(text);
+        }
+    }
+}
