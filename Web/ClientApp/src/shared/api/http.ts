@@ -42,10 +42,23 @@ export function refuse(status: number, body: unknown, retryAfter?: string | null
   return error
 }
 
+/** For each read that still waits for its answer, what sends it again. The first answer counts. */
+export const waitingReads = new Set<() => void>()
+
+function read(path: string): Promise<unknown> {
+  let send: () => void
+  return new Promise((resolve, reject) => {
+    send = () => void call('GET', path).then(resolve, reject)
+    waitingReads.add(send)
+    send()
+  }).finally(() => waitingReads.delete(send))
+}
+
 async function call(method: string, path: string, body?: unknown): Promise<unknown> {
   const headers: Record<string, string> = { Accept: 'application/json' }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
-  if (body !== undefined) headers['Content-Type'] = 'application/json'
+  const isFile = body instanceof Blob
+  if (body !== undefined && !isFile) headers['Content-Type'] = 'application/json'
   let response: Response
   try {
     response = await fetch(path, {
@@ -53,7 +66,7 @@ async function call(method: string, path: string, body?: unknown): Promise<unkno
       headers,
       credentials: 'same-origin',
       cache: 'no-store',
-      body: body === undefined ? undefined : JSON.stringify(body),
+      body: isFile ? body : JSON.stringify(body),
     })
   } catch {
     throw new RefusedError({ ...UNREACHABLE }, 0)
@@ -90,7 +103,7 @@ export const link = <P extends Route<'get'> | Route<'post'>>(
   ...[parts]: Rest<paths[P]['get'] | paths[P]['post']>
 ) => fill(route, parts)
 export const get = <P extends Route<'get'>>(route: P, ...[parts]: Rest<paths[P]['get']>) =>
-  call('GET', fill(route, parts)) as Promise<Answer<paths[P]['get']>>
+  read(fill(route, parts)) as Promise<Answer<paths[P]['get']>>
 export const post = <P extends Route<'post'>>(
   route: P,
   body: Body<paths[P]['post']>,

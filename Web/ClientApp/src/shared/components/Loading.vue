@@ -1,19 +1,43 @@
 <script setup lang="ts">
+import { onUnmounted, ref } from 'vue'
+import { waitingReads } from '@/shared/api/http'
+
 /** Grey shapes where the content will be: lines, the hall of a gathering, or rows of what waits. */
 defineProps<{ rows?: number; as?: 'hall' | 'waiting' }>()
+const SLOW_MS = 5_000
+const slow = ref(false)
+const wait = () => setTimeout(() => (slow.value = true), SLOW_MS)
+let timer = wait()
+onUnmounted(() => clearTimeout(timer))
+
+function retry() {
+  slow.value = false
+  timer = wait()
+  // If no read is waiting, the page's own code or its connection is stuck.
+  if (!waitingReads.size) location.reload()
+  for (const send of waitingReads) send()
+}
 </script>
 
 <template>
   <div class="card" :class="as" role="status">
     <span class="sr-only">{{ $t('common.loading') }}</span>
     <div class="lines" aria-hidden="true"><i v-for="row in (rows ?? 3) + 1" :key="row" /></div>
+    <button v-if="slow" type="button" class="button slim" @click="retry">{{ $t('common.slow') }}</button>
   </div>
 </template>
 
 <style scoped>
 /* What is there within 300 ms needs no grey shapes before it. */
 .card {
+  position: relative;
   animation: late 0s 0.3s backwards;
+}
+/* On top of the grey shapes, so that nothing moves. */
+.button {
+  position: absolute;
+  top: 4px;
+  right: 4px;
 }
 /* Within a card they stand where its content will. */
 .card .card {

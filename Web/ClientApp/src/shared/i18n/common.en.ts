@@ -66,6 +66,7 @@ const words: typeof zh = {
   },
   common: {
     tooLong: '1 character too many | {n} characters too many',
+    slow: 'Slow network. Try again',
     loading: 'Loading',
     offlineHint: 'Check your network. It reconnects automatically.',
     errorTitle: 'This could not be loaded',

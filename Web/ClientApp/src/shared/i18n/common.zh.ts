@@ -65,6 +65,7 @@ export default {
   },
   common: {
     tooLong: '超出 {n} 字',
+    slow: '网络较慢，重试',
     loading: '正在载入',
     offlineHint: '请检查网络。连上后会自动恢复。',
     errorTitle: '没有载入成功',
