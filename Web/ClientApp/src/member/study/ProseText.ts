@@ -1,4 +1,6 @@
 import { h, type FunctionalComponent, type VNode } from 'vue'
+import { mediaPath } from '@/shared/api/media'
+import './prose.css'
 import { blocksOf, runsOf, type Block } from './prose'
 
 const line = (text: string) =>
@@ -16,11 +18,23 @@ const line = (text: string) =>
         )
       : it.strong
         ? h('strong', it.text)
-        : it.text,
+        : it.footnote
+          ? h('sup', it.text)
+          : it.text,
   )
 const TAGS = { title: 'h2', subtitle: 'h3', quote: 'blockquote', text: 'p' } as const
 
 function draw(it: Block): VNode {
+  // With its size known, a picture has its place before it arrives.
+  if (it.kind === 'picture')
+    return h('img', {
+      loading: 'lazy',
+      width: it.width,
+      height: it.height,
+      alt: it.alt,
+      src: mediaPath(it.id),
+    })
+  if (it.kind === 'footnote') return h('p', { class: 'footnote' }, line(it.text))
   if (it.kind === 'list')
     return h(
       'ul',
@@ -47,7 +61,7 @@ function draw(it: Block): VNode {
         ),
       ]),
     ])
-  return h(TAGS[it.kind], line(it.text))
+  return h(TAGS[it.kind], it.indent ? { style: { marginLeft: `${it.indent}em` } } : {}, line(it.text))
 }
 
 /** A text of the study pages. Links lead over the page that says whose site it is. */

@@ -8,10 +8,11 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import SearchLink from '@/member/search/SearchLink.vue'
 import ColumnRow from './ColumnRow.vue'
-import { COLUMNS, isRead } from './columns'
+import { COLUMNS, isRead, publishes } from './columns'
 import Feature from './Feature.vue'
 import NewsList from './NewsList.vue'
 
@@ -19,6 +20,7 @@ import NewsList from './NewsList.vue'
 const WEEK_MS = 7 * 86_400_000
 const { t, day, dayOnly, clock } = useFormat()
 const route = useRoute()
+const session = useSession()
 const study = useStudy()
 const earlier = shallowRef<StudyWeek>()
 const fault = ref<Refusal>()
@@ -108,6 +110,9 @@ const span = computed(() =>
           t('study.articles')
         }}</RouterLink>
         <RouterLink class="link" to="/study/choices">{{ t('study.choices') }}</RouterLink>
+        <RouterLink v-if="publishes(session.me?.offices ?? []).length" class="link" to="/org/study">{{
+          t('study.desk.title')
+        }}</RouterLink>
       </nav>
     </div>
   </div>

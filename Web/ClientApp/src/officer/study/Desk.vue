@@ -27,9 +27,11 @@ const node = ref(String(route.query.node ?? nodes.value[0]?.node ?? ''))
 const week = ref(typeof route.query.week === 'string' ? route.query.week : undefined)
 const view = shallowRef<StudyDeskView>()
 const refusal = ref<Refusal>()
+const isBelow = computed(() => !!node.value && nodes.value.every((it) => it.node !== node.value))
 let asked = 0
 
 async function load() {
+  if (!node.value) return
   const turn = ++asked
   try {
     const read = await get('/api/nodes/{id}/study', { id: node.value, week: week.value })
@@ -63,19 +65,15 @@ function stateOf(it: DeskItemView): string {
   return it.at! > Date.now() ? 'planned' : 'shown'
 }
 const TONES: Record<string, string> = { review: 'ochre', changing: 'ochre', shown: 'pine' }
+const figure = (n?: number | null) => n ?? t('study.desk.few')
+const figuresOf = (it: DeskItemView) =>
+  it.version && !it.withdrawn && it.column !== 'news' && stateOf(it) !== 'planned'
+    ? (['opened', 'read', 'reflections'] as const).map((name) =>
+        t(`study.desk.${name}`, { n: figure(it[name]) }),
+      )
+    : []
 const noteOf = (it: DeskItemView) =>
-  [
-    it.at && clock(it.at),
-    it.article && t('study.desk.article'),
-    it.version && !it.withdrawn && stateOf(it) !== 'planned'
-      ? it.opened
-        ? t('study.desk.opened', { n: it.opened })
-        : t('study.desk.few')
-      : '',
-    it.reflections && t('study.desk.said', { n: it.reflections }),
-  ]
-    .filter(Boolean)
-    .join(' · ')
+  [it.at && clock(it.at), it.article && t('study.desk.article')].filter(Boolean).join(' · ')
 
 const fresh = (column?: StudyColumn, on?: string) =>
   router.push({ path: `/org/study/${studyId()}`, query: { node: node.value, column, day: on } })
@@ -112,13 +110,14 @@ async function keep(requestId: string) {
     <header class="row">
       <h1>{{ t('study.desk.title') }}</h1>
       <select
-        v-if="nodes.length > 1"
+        v-if="nodes.length > 1 || isBelow"
         v-model="node"
         class="input"
         :aria-label="t('study.desk.node')"
         data-testid="study-node"
       >
         <option v-for="it in nodes" :key="it.node" :value="it.node">{{ it.nodeName }}</option>
+        <option v-if="isBelow" :value="node">{{ view?.nodeName }}</option>
       </select>
       <template v-if="view?.mayWrite">
         <button type="button" class="button" data-testid="study-settings" @click="set">
@@ -170,7 +169,9 @@ async function keep(requestId: string) {
             >
               <b>{{ it.title }}</b>
               <span class="tag" :class="TONES[stateOf(it)]">{{ t(`study.desk.states.${stateOf(it)}`) }}</span>
-              <span class="tiny quiet">{{ noteOf(it) }}</span>
+              <span class="tiny quiet figures"
+                ><span v-for="note in [noteOf(it), ...figuresOf(it)]" :key="note">{{ note }}</span></span
+              >
             </RouterLink>
             <button
               v-if="view.mayWrite"
@@ -186,6 +187,16 @@ async function keep(requestId: string) {
           </span>
         </div>
       </div>
+      <section v-if="view.below.length" class="card below" data-testid="study-below">
+        <h2>{{ t('study.desk.below') }}</h2>
+        <p class="small quiet">{{ t('study.desk.belowLine') }}</p>
+        <ul class="list">
+          <li v-for="it in view.below" :key="it.id" class="spread">
+            <button type="button" class="button bare slim" @click="node = it.id">{{ it.name }}</button>
+            <span class="small quiet">{{ t('study.desk.opened', { n: figure(it.readers) }) }}</span>
+          </li>
+        </ul>
+      </section>
     </template>
     <FormSheet
       v-if="settings && view"
@@ -221,6 +232,14 @@ async function keep(requestId: string) {
 <style scoped>
 .desk {
   max-width: none;
+}
+.below {
+  max-width: 40rem;
+}
+.figures {
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: 10px;
 }
 header h1 {
   margin-right: auto;

@@ -6,19 +6,19 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import TooLong from '@/shared/components/TooLong.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { requestId as newRequestId } from '@/shared/live/ids'
 import { ProseText } from '@/member/study/ProseText'
 import { COLUMNS, TOPICS } from '@/member/study/columns'
 import { difference } from './difference'
+import BodyField from './BodyField.vue'
+import Platforms from './Platforms.vue'
 import Questions from './Questions.vue'
 import { useWork } from './useWork'
 
 /** One item from its first word to its withdrawal: what is typed, how a phone shows it, and the next step. */
 const props = defineProps<{ id: string }>()
-const NEWS_MOST = 300
-const TEXT_MOST = 20_000
 type Step = 'submit' | 'release' | 'sign'
 type Why = 'return' | 'withdraw' | 'urgent'
 const { t, dayClock, count } = useFormat()
@@ -62,11 +62,10 @@ async function ask(what: Why) {
   }
   asking.value = what
 }
-const request = () => `r-${crypto.randomUUID()}`
 async function why(reason: string) {
   await post(
     `/api/study/items/{id}/${asking.value!}`,
-    { requestId: request(), revision: work.seen.value, why: reason },
+    { requestId: newRequestId(), revision: work.seen.value, why: reason },
     { id: props.id },
   )
   await work.load()
@@ -84,7 +83,12 @@ async function why(reason: string) {
         {{ state }} · {{ t(`study.desk.saving.${work.saving.value}`) }}
       </p>
     </BarHeader>
-    <StateBlock v-if="work.refusal.value && !item" :refusal="work.refusal.value" retry @retry="work.load" />
+    <StateBlock
+      v-if="work.refusal.value && !item && !work.isNew"
+      :refusal="work.refusal.value"
+      retry
+      @retry="work.load"
+    />
     <Loading v-else-if="!item && !work.isNew" :rows="8" />
     <div v-else class="page with-side">
       <form class="stack" @submit.prevent>
@@ -130,12 +134,13 @@ async function why(reason: string) {
             <span>{{ t('study.heading') }}</span>
             <input v-model="text.title" class="input" data-testid="work-title" />
           </label>
-          <label class="field">
-            <span>{{ t('study.body') }}</span>
-            <textarea v-model="text.body" class="input" :rows="isNews ? 5 : 16" data-testid="work-body" />
-          </label>
-          <TooLong :text="text.body" :most="isNews ? NEWS_MOST : TEXT_MOST" />
-          <p v-if="!isNews" class="tiny quiet">{{ t('study.desk.marks') }}</p>
+          <BodyField
+            :id="id"
+            v-model="text.body"
+            v-model:title="text.title"
+            :news="isNews"
+            :create="work.create"
+          />
           <label v-if="item?.version" class="field">
             <span>{{ t('study.desk.reason') }}</span>
             <input v-model="text.reason" class="input" data-testid="work-reason" />
@@ -244,6 +249,7 @@ async function why(reason: string) {
         </div>
       </form>
       <aside class="stack">
+        <Platforms v-if="item?.version" :id="id" :key="item.version" />
         <h2>{{ t('study.desk.preview') }}</h2>
         <article class="phone stack">
           <p class="tiny quiet">{{ t(`study.columns.${text.column}`) }}</p>
@@ -294,19 +300,5 @@ async function why(reason: string) {
 }
 .phone h3 {
   font-size: 1.375rem;
-}
-.phone :deep(.prose) {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 0.75em;
-  font-size: 1.0625rem;
-  line-height: 1.75;
-}
-.phone :deep(.prose h2) {
-  font-size: 1.15em;
-}
-.phone :deep(ul) {
-  padding-left: 1.25em;
-  list-style: disc;
 }
 </style>

@@ -1,12 +1,12 @@
 import type { RouteRecordRaw } from 'vue-router'
 
+// Not marked `officer`: the leader of a virtual branch publishes too, without a post in the tree.
 export default [
   {
     path: '/org/study',
     name: 'org-study',
     component: () => import('./Desk.vue'),
     meta: {
-      officer: true,
       tile: {
         order: 25,
         zh: ['内容台', '编写、审核和发布每周学习'],
@@ -19,6 +19,5 @@ export default [
     name: 'org-study-item',
     component: () => import('./Work.vue'),
     props: true,
-    meta: { officer: true },
   },
 ] satisfies RouteRecordRaw[]

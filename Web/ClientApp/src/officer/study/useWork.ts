@@ -78,8 +78,16 @@ export function useWork(id: string) {
     }
   }
 
-  /** Answers whether everything that was typed is stored. */
-  async function save(): Promise<boolean> {
+  let lastSave = Promise.resolve(true)
+  /** Answers whether everything that was typed is stored. Saves take turns, or an editor would collide with their own. */
+  const save = () => (lastSave = lastSave.then(store, store))
+  /** Stores a new item even though nothing is typed yet. */
+  async function create(): Promise<boolean> {
+    if (revision) return true
+    known = ''
+    return save()
+  }
+  async function store(): Promise<boolean> {
     clearTimeout(timer)
     const now = JSON.stringify(text)
     if (now === known) return !theirs.value
@@ -142,5 +150,5 @@ export function useWork(id: string) {
   )
 
   const seen = computed(() => view.value?.item.revision ?? 0)
-  return { isNew: !!node, view, refusal, saving, theirs, text, seen, load, save, take, keepMine }
+  return { isNew: !!node, view, refusal, saving, theirs, text, seen, load, save, create, take, keepMine }
 }
