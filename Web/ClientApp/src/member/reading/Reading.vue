@@ -18,6 +18,8 @@ const { t, day } = useFormat()
 const view = shallowRef<ReadingView>()
 const refusal = ref<Refusal>()
 const goal = ref(0)
+const reminds = ref(false)
+const time = ref('12:30')
 const asks = ref(false)
 const minutes = (seconds: number) => Math.floor(seconds / 60)
 const week = computed(() => minutes(view.value?.week ?? 0))
@@ -27,6 +29,9 @@ async function load() {
   try {
     view.value = await get('/api/me/reading')
     goal.value = view.value.goal
+    const { reminder } = view.value
+    reminds.value = reminder != null
+    if (reminder != null) time.value = new Date(reminder * 60_000).toISOString().slice(11, 16)
     refusal.value = undefined
   } catch (error) {
     refusal.value = refusalOf(error)
@@ -34,6 +39,16 @@ async function load() {
 }
 onMounted(load)
 const aim = useSubmit(() => post('/api/me/reading/goal', { minutes: goal.value }))
+const wanted = () =>
+  reminds.value && time.value ? Date.parse(`1970-01-01T${time.value}Z`) / 60_000 : undefined
+const remind = useSubmit(async () => {
+  // The time may change again while it is being saved.
+  let minute
+  do {
+    minute = wanted()
+    await post('/api/me/reading/reminder', { minute })
+  } while (minute !== wanted())
+})
 async function clear() {
   await post('/api/me/reading/clear', {})
   await load()
@@ -59,7 +74,18 @@ async function clear() {
             </label>
           </div>
         </fieldset>
-        <RefusalNote :refusal="aim.refusal.value" />
+        <label class="remind"
+          ><input v-model="reminds" type="checkbox" data-testid="reading-remind" @change="remind.submit" />
+          {{ t('reading.remind') }}</label
+        >
+        <template v-if="reminds">
+          <label class="field">
+            <span>{{ t('reading.remindAt') }}</span>
+            <input v-model="time" class="input" type="time" required @change="remind.submit" />
+          </label>
+          <p class="small quiet">{{ t('reading.remindLine') }}</p>
+        </template>
+        <RefusalNote :refusal="aim.refusal.value ?? remind.refusal.value" />
         <p class="small quiet">{{ t('reading.private') }}</p>
       </section>
     </div>
@@ -110,6 +136,12 @@ async function clear() {
   display: flex;
   justify-content: space-between;
   gap: 12px;
+}
+.remind {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 2.75rem;
 }
 .what {
   display: grid;

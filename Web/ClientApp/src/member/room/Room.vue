@@ -22,6 +22,9 @@ import { useRoom } from './useRoom'
 const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
 const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
+const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
+/** The topic of every gathering that is opened from a study item. Other rooms need not ask for one. */
+const STUDY_TOPIC = '一起学'
 
 const props = defineProps<{ id: string; at?: string }>()
 const room = useRoom(props.id)
@@ -55,6 +58,7 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
     <div v-else class="panes">
       <aside v-if="panes" :aria-label="$t('room.hall')"><HallPane :room="room" /></aside>
       <section class="middle" :aria-label="$t('room.log')">
+        <StudiedItem v-if="brief.topic === STUDY_TOPIC" class="top" :gathering="id" />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"

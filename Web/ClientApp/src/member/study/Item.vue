@@ -9,9 +9,11 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
+import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
 import Offer from './Offer.vue'
 import Reflections from './Reflections.vue'
+import Together from './Together.vue'
 import { useReading } from '../reading/useReading'
 import { ProseText } from './ProseText'
 import { usePlace } from './usePlace'
@@ -45,6 +47,8 @@ async function load() {
   }
 }
 onMounted(load)
+// It may have been withdrawn while the device was offline.
+useNotice([], () => page.value && void load())
 useEvent('study', ({ id }) => id === props.id && void load())
 
 function resize() {
@@ -87,7 +91,7 @@ function resize() {
       >
         <RouterLink class="button slim" to="/study">{{ t('study.toWeek') }}</RouterLink>
       </StateBlock>
-      <article v-else class="stack" :style="{ '--reading': SIZES[size] }">
+      <article v-else class="stack">
         <h1>{{ title }}</h1>
         <p class="small quiet">
           {{ page.item.nodeName }} · {{ dayClock(page.item.at) }} ·
@@ -96,7 +100,7 @@ function resize() {
         <p v-if="page.text.version > 1" class="note small" data-testid="study-corrected">
           {{ t('study.corrected', { t: dayClock(page.text.at), why: page.text.reason }) }}
         </p>
-        <ProseText :text="page.text.body" />
+        <ProseText :text="page.text.body" :style="{ fontSize: SIZES[size] }" />
         <a
           v-if="page.text.link"
           class="button wide"
@@ -123,6 +127,7 @@ function resize() {
           <dt>{{ t('study.editor') }}</dt>
           <dd>{{ page.text.editor }}</dd>
         </dl>
+        <Together :id="id" />
         <Offer :item="page.item" />
       </article>
       <Reflections v-if="page?.text && !refusal" :id="id" :column="page.item.column" :at="at" />
@@ -146,42 +151,5 @@ dl {
   gap: 2px 12px;
   padding-top: 12px;
   border-top: 1px solid var(--line);
-}
-article :deep(.prose) {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: 0.75em;
-  font-size: var(--reading);
-  line-height: 1.75;
-}
-article :deep(.prose h2) {
-  margin-top: 0.5em;
-  font-size: 1.15em;
-}
-article :deep(.prose h3) {
-  font-size: 1em;
-}
-article :deep(.prose ul) {
-  padding-left: 1.25em;
-  list-style: disc;
-}
-article :deep(.prose blockquote) {
-  margin: 0;
-  padding-left: 1em;
-  border-left: 3px solid var(--line);
-  color: var(--ink-2);
-}
-article :deep(.prose .table) {
-  overflow-x: auto;
-}
-article :deep(.prose table) {
-  border-collapse: collapse;
-  font-size: 0.9375em;
-}
-article :deep(.prose :is(th, td)) {
-  padding: 6px 12px 6px 0;
-  border-bottom: 1px solid var(--line);
-  text-align: left;
-  vertical-align: top;
 }
 </style>

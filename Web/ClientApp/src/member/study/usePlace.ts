@@ -29,6 +29,7 @@ export function usePlace(id: string) {
   /** The text is on the screen. */
   async function open(shown: number, at: number) {
     version = shown
+    told = -1
     await nextTick()
     furthest = at
     if (at > BETWEEN[0] && at < BETWEEN[1]) window.scrollTo({ top: (room() * at) / WHOLE })
