@@ -1,12 +1,14 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import type { ReflectionView, StudyBrief } from '@/shared/api/schema'
+import { get } from '@/shared/api/http'
+import Loading from '@/shared/components/Loading.vue'
 import { put } from '@/shared/stores/study'
 import ColumnRow from '@/member/study/ColumnRow.vue'
 import { ProseText } from '@/member/study/ProseText'
-import { COLUMNS } from '@/member/study/columns'
+import { COLUMNS, columnsOfToday } from '@/member/study/columns'
 import { blocksOf, spokenOf } from '@/member/study/prose'
 import { arrive, branches, merge } from '@/member/study/useReflections'
 import { difference } from '@/officer/study/difference'
@@ -46,6 +48,22 @@ describe('a text', () => {
     expect(page.findAll('li')).toHaveLength(2)
     expect(page.findAll('td').map((it) => it.text())).toEqual(['3000', '0.5%'])
     expect(page.find('a').attributes('href')).toBe('/leave?to=https%3A%2F%2Fa.cn%2Fx')
+  })
+  it('keeps a place free for each picture, and shows none from outside', () => {
+    const id = `p-${'a'.repeat(22)}`
+    const page = mount(ProseText, { props: { text: `![合影](${id} 400x200)\n![外](https://a.cn/x.png)` } })
+    expect(page.findAll('img').map((it) => it.attributes())).toMatchObject([
+      { src: `/api/media/${id}`, alt: '合影', width: '400', height: '200' },
+    ])
+  })
+  it('shows footnotes, and does not read their marks aloud', () => {
+    const text = '按月[^1]交\n[^1]: 规定'
+    expect(
+      mount(ProseText, { props: { text } })
+        .findAll('sup, .footnote')
+        .map((it) => it.text()),
+    ).toEqual(['[1]', '[1] 规定'])
+    expect(spokenOf(text)[0]).toBe('按月交')
   })
   it('never becomes markup', () => {
     const text = '<img src=x onerror=alert(1)>\n[点我](javascript:alert(1))'
@@ -88,6 +106,38 @@ describe('a week', () => {
     expect(names.join(' · ')).toBe(
       '时政要点 · 重要理论文章 · 社会热点话题 · 党建基本常识 · 党史和历史故事 · 讨论区 · 专业常识链接',
     )
+  })
+})
+
+describe('Today', () => {
+  it("has all seven columns, with the member's topics first", () => {
+    const items = ['pick', 'other', 'mine'].map((id) => brief(id))
+    const columns = columnsOfToday({ items, pick: items[0], onTopic: ['mine'] })
+    expect(columns.map((it) => it.items.map(({ id }) => id).join())).toEqual([
+      '',
+      '',
+      '',
+      'mine,other,pick',
+      '',
+      '',
+      '',
+    ])
+  })
+  it('says after 5 s that the network is slow, and asks again on a tap', async () => {
+    vi.useFakeTimers()
+    const answers = [new Promise(() => {}), { ok: true, text: async () => '{"number":7}' }]
+    vi.stubGlobal('fetch', (path: string) =>
+      path === '/api/study' ? answers.shift() : new Promise(() => {}),
+    )
+    onTestFinished(() => void vi.useRealTimers().unstubAllGlobals())
+    const week = get('/api/study')
+    const page = mount(Loading, { global: { plugins: [i18n] } })
+    await vi.advanceTimersByTimeAsync(4_999)
+    expect(page.find('button').exists()).toBe(false)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(page.find('button').text()).toBe('网络较慢，重试')
+    await page.find('button').trigger('click')
+    expect((await week).number).toBe(7)
   })
 })
 

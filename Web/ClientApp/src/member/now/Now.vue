@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onMounted, onUnmounted, watch } from 'vue'
+import { computed, defineAsyncComponent, onMounted, onUnmounted, ref, watch } from 'vue'
 import type { Brief } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -27,7 +27,11 @@ const TodayStudy = defineAsyncComponent(() =>
 const StudyNews = defineAsyncComponent(() =>
   Promise.all([import('@/member/study/NewsList.vue'), useWords(['study'])]).then(([it]) => it),
 )
-const TodayChat = defineAsyncComponent(() => import('@/member/chat/TodayChat.vue'))
+const TodayChat = defineAsyncComponent({
+  loader: () => import('@/member/chat/TodayChat.vue'),
+  loadingComponent: Loading,
+  delay: 0,
+})
 const MOST_RECENT = 3
 const { t, term, day, clock } = useFormat()
 const today = useNow()
@@ -35,7 +39,9 @@ const now = useNowStore()
 const session = useSession()
 const study = useStudy()
 const lists = useConsultations()
-const view = computed(() => now.view)
+// An emergency stands above everything, so the page waits for the week rather than move when it arrives.
+const view = computed(() => (study.week || study.refusal ? now.view : undefined))
+const studyShown = ref(false)
 const answered = computed(() => lists.own?.consultations.filter((it) => it.head > it.read && !it.moved) ?? [])
 const lineOf = (it: Brief) =>
   [
@@ -49,7 +55,7 @@ const recent = computed(() =>
     (it, index) => index < MOST_RECENT || (it.state === 'closed' && it.mine?.officer),
   ),
 )
-onMounted(() => now.load())
+onMounted(() => Promise.all([now.load(), study.load()]))
 watch(
   () => view.value?.live,
   (live) => live && now.look(live),
@@ -96,13 +102,11 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           :text="t('now.quiet')"
         />
       </Sessions>
-      <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" />
+      <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" @vue:mounted="studyShown = true" />
     </div>
-    <div v-if="view" class="stack">
+    <div v-if="view && studyShown" class="stack side">
       <StudyNews :items="study.news" />
       <TodayChat />
-      <CensusCard />
-      <Notices />
       <ul class="list">
         <ConcernRow
           v-for="it in answered"
@@ -122,6 +126,10 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           :act="t('now.read')"
           data-testid="now-replied"
         />
+      </ul>
+      <Notices />
+      <CensusCard />
+      <ul class="list">
         <Underway />
         <ConcernRow
           v-for="brief in later"
@@ -156,6 +164,13 @@ header nav {
 }
 .today > :last-child:not(:first-child) {
   gap: 20px;
+}
+/* What follows the chat would be pushed down when the chat arrives. */
+.side > [role='status'] ~ * {
+  visibility: hidden;
+}
+.list:empty {
+  display: none;
 }
 .end {
   text-align: center;

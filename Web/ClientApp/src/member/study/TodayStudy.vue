@@ -1,24 +1,18 @@
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
 import ColumnRow from './ColumnRow.vue'
-import { COLUMNS } from './columns'
+import { columnsOfToday } from './columns'
 import Feature from './Feature.vue'
 
 /** What there is to read today: one good piece, and the columns with what is new. */
 defineProps<{ primary?: boolean }>()
 const { t, day, clock } = useFormat()
 const study = useStudy()
-onMounted(() => study.week || study.load())
-const columns = computed(() =>
-  COLUMNS.map((column) => ({
-    column,
-    items: study.week?.items.filter((it) => it.column === column && it.id !== study.week?.pick?.id) ?? [],
-  })).filter((it) => it.items.length),
-)
+const columns = computed(() => (study.week ? columnsOfToday(study.week) : []))
 </script>
 
 <template>
@@ -39,7 +33,7 @@ const columns = computed(() =>
       :label="t('study.pick')"
       :primary="primary"
     />
-    <section v-if="columns.length" class="card" data-testid="study-columns">
+    <section class="card" data-testid="study-columns">
       <h2 class="spread">
         {{ t('study.title') }}
         <RouterLink class="link small" to="/study">{{ t('study.all') }}</RouterLink>

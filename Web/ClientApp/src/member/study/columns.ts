@@ -1,4 +1,4 @@
-import type { OfficeView, StudyBrief, StudyColumn, StudyTopic } from '@/shared/api/schema'
+import type { OfficeView, StudyBrief, StudyColumn, StudyTopic, StudyWeek } from '@/shared/api/schema'
 
 /** The seven columns in their order. News belong to none. */
 export const COLUMNS = [
@@ -35,6 +35,19 @@ const DONE = 900
 export const isRead = (it: StudyBrief) => it.read > 0 && (it.place >= DONE || it.minutes <= 1)
 export const isBegun = (it: StudyBrief) => it.read > 0 && !isRead(it)
 export const minutesLeft = (it: StudyBrief) => Math.max(1, Math.round(it.minutes * (1 - it.place / 1000)))
+
+/** The seven columns for Today: items on the member's topics first, and today's pick last, since it has its own card. */
+export function columnsOfToday({
+  items,
+  pick,
+  onTopic,
+}: Pick<StudyWeek, 'items' | 'pick'> & Partial<StudyWeek>) {
+  const rank = (it: StudyBrief) => (it.id === pick?.id ? 2 : onTopic?.includes(it.id) ? 0 : 1)
+  return COLUMNS.map((column) => ({
+    column,
+    items: items.filter((it) => it.column === column).sort((a, b) => rank(a) - rank(b)),
+  }))
+}
 
 const PUBLISHERS = ['secretary', 'deputy', 'publicity']
 /** Where somebody writes and publishes: each organisation once. A life group publishes nothing. */

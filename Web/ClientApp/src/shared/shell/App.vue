@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Loading from '@/shared/components/Loading.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import { useWide } from '@/shared/components/useWide'
-import { useSession } from '@/shared/stores/session'
+import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import NavBar from './NavBar.vue'
 import SummonBanner from './SummonBanner.vue'
 import Unreachable from './Unreachable.vue'
@@ -16,6 +16,8 @@ const session = useSession()
 const Beside = defineAsyncComponent(() => import('./Beside.vue'))
 const wide = useWide(1200)
 const nav = computed(() => session.state === 'in' && !session.me?.mustChange && !route.meta.bare)
+/** A device that was signed in last time keeps the side bar's place free, so that the page does not move. */
+const expectsNav = computed(() => session.state === 'unknown' && localStorage.getItem(OFFLINE_WEEK) !== null)
 
 watch(
   () => [session.state, session.me?.mustChange] as const,
@@ -32,7 +34,10 @@ watch(
 
 <template>
   <a class="skip" href="#main">{{ $t('app.skip') }}</a>
-  <div class="frame" :class="{ nav, full: route.meta.full, rail: route.meta.full || route.meta.rail }">
+  <div
+    class="frame"
+    :class="{ nav: nav || expectsNav, full: route.meta.full, rail: route.meta.full || route.meta.rail }"
+  >
     <NavBar v-if="nav" />
     <div class="content">
       <UpdatePrompt v-if="!route.meta.bare" />
@@ -103,6 +108,9 @@ main {
   .nav {
     display: grid;
     grid-template-columns: 68px minmax(0, 1fr);
+  }
+  .content {
+    grid-column: 2;
   }
 }
 @media (min-width: 1200px) {

@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted } from 'vue'
+import { defineAsyncComponent, onMounted, onUnmounted } from 'vue'
 import { useRouter } from 'vue-router'
 import { UNREACHABLE } from '@/shared/api/refusal'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import { useWords } from '@/shared/i18n'
 import { useSession } from '@/shared/stores/session'
 
 /** The cached shell started without a network: nobody knows yet who is signed in. */
 const session = useSession()
 const router = useRouter()
+const Offline = defineAsyncComponent(() => useWords(['study']).then(() => import('@/member/now/Offline.vue')))
 
 async function retry() {
   await session.load().catch(() => undefined)
@@ -18,5 +20,8 @@ onUnmounted(() => window.removeEventListener('online', retry))
 </script>
 
 <template>
-  <div class="page"><StateBlock :refusal="UNREACHABLE" retry @retry="retry" /></div>
+  <div class="page narrow">
+    <Offline v-if="$route.path === '/'" />
+    <StateBlock :refusal="UNREACHABLE" retry @retry="retry" />
+  </div>
 </template>

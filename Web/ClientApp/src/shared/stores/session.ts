@@ -5,6 +5,9 @@ import { RefusedError } from '@/shared/api/refusal'
 import * as api from '@/shared/api/session'
 import type { Me } from '@/shared/api/wire'
 
+/** Where the last week of study is kept for offline use. It goes with the session, however that ends. */
+export const OFFLINE_WEEK = 'hub.study'
+
 /** Who is signed in. `unknown` until the hub has answered once. */
 export const useSession = defineStore('session', () => {
   const me = ref<Me>()
@@ -29,6 +32,7 @@ export const useSession = defineStore('session', () => {
     state.value = 'in'
   }
   function ended(): void {
+    localStorage.removeItem(OFFLINE_WEEK)
     me.value = undefined
     state.value = 'out'
   }

@@ -8,11 +8,10 @@ import type { Refusal } from '@/shared/api/wire'
 import { serverNow } from '@/shared/live/clock'
 import { isStudy } from '@/shared/live/ids'
 import { useLive } from './live'
-import { useSession } from './session'
+import { OFFLINE_WEEK, useSession } from './session'
 
 /** Phones ring ten seconds after an emergency that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
-const KEPT = 'hub.study'
 const DAY_MS = 86_400_000
 const ZONE_MS = 8 * 3_600_000
 const dayOf = (it: StudyBrief) => Math.floor((it.at + ZONE_MS) / DAY_MS)
@@ -46,20 +45,20 @@ export const useStudy = defineStore('study', () => {
       keep()
     } catch (error) {
       const found = refusalOf(error)
-      if (!week.value && found.rule === 'client.unreachable') recall()
+      if (found.rule === 'client.unreachable') recall()
       refusal.value = week.value ? undefined : found
     }
   }
   function keep(): void {
-    const held = { member: session.me?.member, at: serverNow(), week: week.value }
+    const held = { member: session.me?.member, at: keptAt.value ?? serverNow(), week: week.value }
     try {
-      localStorage.setItem(KEPT, JSON.stringify(held))
+      localStorage.setItem(OFFLINE_WEEK, JSON.stringify(held))
     } catch {
       // A full device only lacks what it would show without a network.
     }
   }
   function recall(): void {
-    const held = JSON.parse(localStorage.getItem(KEPT) ?? 'null') as {
+    const held = JSON.parse(localStorage.getItem(OFFLINE_WEEK) ?? 'null') as {
       member?: string
       at: number
       week: StudyWeek
@@ -120,7 +119,6 @@ export const useStudy = defineStore('study', () => {
     () => session.state,
     (state) => {
       if (state !== 'out') return
-      localStorage.removeItem(KEPT)
       week.value = urgent.value = undefined
     },
   )
@@ -139,5 +137,5 @@ export const useStudy = defineStore('study', () => {
   document.addEventListener('visibilitychange', shown)
 
   const dismiss = () => (urgent.value = undefined)
-  return { week, news, refusal, keptAt, urgent, load, opened, dismiss }
+  return { week, news, refusal, keptAt, urgent, load, recall, opened, dismiss }
 })
