@@ -190,7 +190,8 @@ const words: typeof zh = {
     few: 'under 5',
     reflections: 'Reflections: {n}',
     below: 'Organisations below',
-    belowLine: 'How many of their members opened this issue. Choose one to see what it publishes.',
+    belowLine: 'How many of their members opened this issue.',
+    theirDesk: 'Open desk',
     add: 'Write for {column} on {day}',
     states: {
       writing: 'Draft',

@@ -182,7 +182,8 @@ export default {
     few: '少于 5',
     reflections: '心得 {n}',
     below: '下级组织',
-    belowLine: '各有多少人打开过这一期。点名称看它发布的内容。',
+    belowLine: '各有多少人打开过这一期。',
+    theirDesk: '看内容台',
     add: '{day}的{column}，写一篇',
     states: {
       writing: '在写',

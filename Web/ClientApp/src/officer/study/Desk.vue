@@ -192,8 +192,13 @@ async function keep(requestId: string) {
         <p class="small quiet">{{ t('study.desk.belowLine') }}</p>
         <ul class="list">
           <li v-for="it in view.below" :key="it.id" class="spread">
-            <button type="button" class="button bare slim" @click="node = it.id">{{ it.name }}</button>
-            <span class="small quiet">{{ t('study.desk.opened', { n: figure(it.readers) }) }}</span>
+            <div>
+              <p :id="it.id">{{ it.name }}</p>
+              <span class="small quiet">{{ t('study.desk.opened', { n: figure(it.readers) }) }}</span>
+            </div>
+            <button type="button" class="button soft slim" :aria-describedby="it.id" @click="node = it.id">
+              {{ t('study.desk.theirDesk') }}
+            </button>
           </li>
         </ul>
       </section>
