@@ -1,0 +1,54 @@
+using Grains.Media;
+
+namespace Grains.Tests.Media;
+
+/// <summary>Recordings are checked by their content.</summary>
+public sealed class RecordingTests
+{
+    [Theory]
+    [InlineData("aac.m4a", "audio/mp4", 2)]
+    [InlineData("sound.mp3", "audio/mpeg", 2)]
+    [InlineData("h264.mp4", "video/mp4", 2)]
+    [InlineData("h264.mov", "video/mp4", 2)]
+    [InlineData("fragmented.mp4", "video/mp4", 2)]
+    [InlineData("video-301s.mp4", "video/mp4", 301)]
+    public void H264_AAC_and_MP3_are_recognised_and_measured(string file, string type, int seconds)
+    {
+        var recording = Probe(SampleRecordings.Read(file));
+        Assert.Equal((type, seconds), (recording?.ContentType, recording?.Seconds ?? 0));
+    }
+
+    [Theory]
+    [InlineData("opus.webm")]
+    [InlineData("opus.mp4")]
+    [InlineData("h264-opus.mp4")]
+    [InlineData("vp9.mp4")]
+    [InlineData("hevc.mp4")]
+    [InlineData("h264-444.mp4")]
+    public void What_does_not_play_on_every_phone_is_refused(string file) => Assert.Null(Probe(SampleRecordings.Read(file)));
+
+    [Fact]
+    public void A_truncated_file_or_one_that_only_starts_like_a_recording_is_refused()
+    {
+        Assert.Null(Probe([]));
+        Assert.Null(Probe(SampleRecordings.Read("h264.mp4")[..^1]));
+        Assert.Null(Probe([.. SampleRecordings.Mp3(1), .. new byte[5000]]));
+    }
+
+    [Theory]
+    [InlineData("h264.mov")]
+    [InlineData("fragmented.mp4")]
+    [InlineData("sound.mp3")]
+    public void No_damaged_byte_makes_the_check_throw(string file)
+    {
+        var bytes = SampleRecordings.Read(file);
+        for (var at = 0; at < bytes.Length; at++)
+        {
+            bytes[at] ^= 0xFF;
+            Assert.Null(Record.Exception(() => Probe(bytes)));
+            bytes[at] ^= 0xFF;
+        }
+    }
+
+    private static Recording? Probe(byte[] bytes) => Recording.Probe(new MemoryStream(bytes));
+}

@@ -1,0 +1,26 @@
+namespace Grains.Media;
+
+/// <summary>Sound or video that plays on both Android and iPhone: MP4 (H.264/AAC), M4A or MP3.</summary>
+public sealed record Recording(string ContentType, double Duration)
+{
+    public bool IsVideo => ContentType.StartsWith("video/", StringComparison.Ordinal);
+
+    /// <summary>Rounded, because encoders pad a recording by a frame or two.</summary>
+    public int Seconds => (int)Math.Clamp(Math.Round(Duration), 1, int.MaxValue);
+
+    /// <summary>Reads the format, codecs and length from the file's structure, without decoding it. Null for any other or a damaged file.</summary>
+    public static Recording? Probe(Stream file)
+    {
+        try
+        {
+            Span<byte> start = stackalloc byte[8];
+            file.Position = 0;
+            file.ReadExactly(start);
+            return start.EndsWith("ftyp"u8) ? new Mp4Probe(file).Read() : Mp3Probe.Read(file);
+        }
+        catch (Exception error) when (error is EndOfStreamException or InvalidDataException)
+        {
+            return null;
+        }
+    }
+}
