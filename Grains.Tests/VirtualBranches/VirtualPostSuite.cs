@@ -3,6 +3,7 @@ using Grains.Commands;
 using Grains.Gatherings;
 using Grains.Rules;
 using Grains.Tests.Relations;
+using Grains.Tests.Storage;
 using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -34,6 +35,28 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(heir, (await _world.RowAsync(id)).Secretary);
         Assert.Empty((await _world.ActorAsync(founder)).Offices);
         Assert.Single((await _world.ActorAsync(heir)).Offices);
+    }
+
+    [Fact]
+    public async Task Activists_and_seat_holders_open_and_join_life_groups_without_votes_or_points()
+    {
+        var (head, activist, member) = (await _world.MemberAsync(Category.SeatHolder), await _world.MemberAsync(Category.Activist), await _world.MemberAsync());
+        var id = await _world.FoundAsync(head, open: true, prefix: "l-");
+        Assert.Equal("joined", (await _world.JoinAsync(id, activist)).Result);
+        await _world.JoinAsync(id, member);
+
+        var charter = Scene.Charter(_world.Root, activists: false) with { Node = id, NodePath = (await _world.ActorAsync(head)).Memberships[0].Path };
+        Assert.True(await _world.Scene.Gatherings.Create(charter, Scene.Terms(), "e-1", default));
+        var room = new Room(new GatheringRow(charter, Scene.Terms(), "e-1", 0, 0, hub.Clock.GetUtcNow()), new RoomOptions());
+        room.Attendance.Load(await _world.Scene.Gatherings.Freeze(charter, default));
+        Assert.Equal([false, false, true], new[] { head, activist, member }.Select(it => room.Attendance.Find(it)!.Earns));
+
+        hub.Clock.Advance(TimeSpan.FromDays(31));
+        await _world.Grain(id).Tick();
+        await StandAsync(id, member);
+        Assert.Equal(Rulebook.RightNotMember, (await VoteAsync(id, activist, member)).Refusal);
+        await VoteAsync(id, member, member);
+        Assert.Equal(member, (await _world.RowAsync(id)).Secretary);
     }
 
     [Fact]

@@ -6,7 +6,8 @@ namespace Grains.Gatherings;
 /// Who is expected, who came, who is inside. Counts are kept as they change, so that 应到 = 实到 + 请假 + 缺席 holds at
 /// every moment and no message costs a walk over the roster. Guarded by the grain's turn.
 /// </summary>
-internal sealed class AttendanceBook
+/// <param name="inLifeGroup">Only Party members earn points there.</param>
+internal sealed class AttendanceBook(bool inLifeGroup = false)
 {
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
@@ -22,7 +23,7 @@ internal sealed class AttendanceBook
     {
         foreach (var line in lines)
         {
-            _people[line.Member] = new Attendee(line.Member, line.Name, line);
+            _people[line.Member] = new Attendee(line.Member, line.Name, line, inLifeGroup);
             _expected += line.Expected ? 1 : 0;
             _eligible += line.Eligible ? 1 : 0;
         }

@@ -3,7 +3,7 @@ using Grains.Rules;
 namespace Grains.Gatherings;
 
 /// <summary>One person as the room knows them: a roster line, or an officer from above who looks in (no line).</summary>
-internal sealed class Attendee(string member, string name, RosterLine? line)
+internal sealed class Attendee(string member, string name, RosterLine? line, bool inLifeGroup = false)
 {
     private readonly HashSet<(string Node, string Device)> _devices = [];
     private DateTimeOffset _since;
@@ -14,7 +14,7 @@ internal sealed class Attendee(string member, string name, RosterLine? line)
     public bool Expected => line is { Expected: true };
     public bool Eligible => line is { Eligible: true };
     /// <summary>Of those who get points at all: guests, observers and seat holders do not.</summary>
-    public bool Earns { get; } = line is not null && Rights.Ask(line.Belonging, Right.EarnPoints) is null;
+    public bool Earns { get; } = line is not null && Rights.Ask(line.Belonging, Right.EarnPoints) is null && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
     /// <summary>An interval is open: a device is here, or was lost a moment ago.</summary>
     public bool Inside { get; private set; }

@@ -114,7 +114,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
                 where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
                     and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
                         and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
-                    and (s.kind = 'Seat' or m.category in ('Full', 'Probationary', 'Disciplined')
+                    and (s.kind in ('Seat', 'Life') or m.category in ('Full', 'Probationary', 'Disciplined')
                         or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
         )
         """;

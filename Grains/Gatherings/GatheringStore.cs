@@ -66,7 +66,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                     join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
                     join member m on m.id = s.member
                     join node h on h.id = m.node
-                    where {within} and (s.kind = 'Seat' or {attends})
+                    where {within} and (s.kind in ('Seat', 'Life') or {attends})
                     order by case when s.kind = 'Seat' then 1 else 0 end
                     on conflict do nothing
                     """);

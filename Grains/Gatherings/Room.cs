@@ -1,4 +1,5 @@
 using Grains.Inbox;
+using Grains.Organisation;
 using Grains.Points;
 using Grains.Rules;
 
@@ -23,6 +24,7 @@ internal sealed partial class Room : ITalk
         Terms = row.Terms;
         Epoch = row.Epoch;
         Fence = row.Fence;
+        Attendance = new AttendanceBook(inLifeGroup: VirtualBranches.Outside.KindOf(Charter.Node) == NodeKind.LifeGroup);
         Posting = new PostingBook(options);
         Moderation = new Moderation(this);
         // The log tells how the room came to be what it is: the fold starts before the first entry.
@@ -40,7 +42,7 @@ internal sealed partial class Room : ITalk
 
     /// <summary>When it closes, in the room's own time.</summary>
     private DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
-    public AttendanceBook Attendance { get; } = new();
+    public AttendanceBook Attendance { get; }
     public PostingBook Posting { get; }
     public ReactionBook Reactions { get; } = new();
     public MinutesVersion? Minutes { get; set; }

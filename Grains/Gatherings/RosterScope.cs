@@ -18,15 +18,15 @@ public static class RosterScope
         var home = charter.Subtree ? actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) : actor.Node == charter.Node;
         var beside = actor.Memberships.Where(m => m.Node == charter.Node
             || (charter.Subtree && m.Path.StartsWith(charter.NodePath, StringComparison.Ordinal)));
-        var seat = false;
+        var welcome = false;
         foreach (var membership in beside)
         {
-            seat |= membership.Kind == MembershipKind.Seat;
+            welcome |= membership.Kind is MembershipKind.Seat or MembershipKind.Life;
             home |= membership.Kind != MembershipKind.Seat;
         }
 
         var invited = charter.Activists && Rights.IsInDevelopment(actor.Category);
-        return home && Rights.IsPartyMember(actor.Category) ? true : seat || (home && invited) ? false : null;
+        return home && Rights.IsPartyMember(actor.Category) ? true : welcome || (home && invited) ? false : null;
     }
 
     /// <summary>

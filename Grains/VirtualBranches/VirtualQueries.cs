@@ -96,6 +96,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
     private static Sql Electors(string node) => $"""
         select 1 from virtual_branch v join virtual_election e on e.id = v.election join membership x on x.node = v.node
         where v.node = {node} and x.until is null and x.since <= e.opened_at
+            and (select p.category from member p where p.id = x.member) in ('Full', 'Probationary', 'Disciplined')
         """;
 
     /// <summary>How the member stands to it.</summary>

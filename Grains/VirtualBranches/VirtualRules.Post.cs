@@ -24,7 +24,7 @@ internal sealed partial class VirtualRules
 
     private Changes Stand(Actor by, long pledge)
     {
-        if (AskElector() is { } notYours)
+        if (AskElector(by) is { } notYours)
         {
             return notYours;
         }
@@ -42,7 +42,7 @@ internal sealed partial class VirtualRules
     private Changes Vote(Actor by, string candidate)
     {
         var election = row.Election!;
-        if ((AskElector() ?? (place.Voted && election.Votes is not null ? Rulebook.VirtualVoted
+        if ((AskElector(by) ?? (place.Voted && election.Votes is not null ? Rulebook.VirtualVoted
             : !election.Candidates.Contains(candidate) ? Rulebook.VirtualCandidate : null)) is { } refusal)
         {
             return refusal;
@@ -109,8 +109,11 @@ internal sealed partial class VirtualRules
             .PassPost(row, winner, now);
     }
 
-    private Refusal? AskElector() =>
-        !place.Member ? Rulebook.VirtualNotMember : row.Election is null ? Rulebook.VirtualElection : place.Elector ? null : Rulebook.VirtualElector;
+    private Refusal? AskElector(Actor by) =>
+        !place.Member ? Rulebook.VirtualNotMember
+        : row.Election is null ? Rulebook.VirtualElection
+        : !Rights.IsPartyMember(by.Category) ? Rulebook.RightNotMember
+        : place.Elector ? null : Rulebook.VirtualElector;
 
     private Refusal? AskPledge(long version) =>
         row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : Rulebook.VirtualTexts;

@@ -139,7 +139,8 @@ internal sealed partial class VirtualRules(
     }
 
     public static Refusal? AskBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
-        !Rights.IsPartyMember(actor.Category) ? Rulebook.RightNotMember
+        kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder) ? null
+        : !Rights.IsPartyMember(actor.Category) ? Rulebook.RightNotMember
         : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered ? Rulebook.VirtualMobile
         : null;
 
