@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Grains.Filings;
 using Grains.Months;
 using Grains.Organisation;
@@ -15,26 +16,26 @@ public sealed class MonthFileTests
 
     private static readonly MonthRow[] Rows =
     [
-        new("2026-10", "m-1", "2026-10", Day(1), Day(31), "b-3", "b-1", "b-2", 22, 40, 37, 3, 0, 1, 2, 2),
-        new("2026-10", "m-2", "2026-09", new DateOnly(2026, 9, 1), new DateOnly(2026, 9, 30), "b-3", "b-1", "b-2", 1, 0, 0, -1, 0, 0, 0, 0),
-        new("2026-10", "m-2", "2026-10", Day(1), Day(14), "b-4", "b-1", "b-2", 9, 0, 0, 0, 0, 0, 1, 1),
-        new("2026-10", "m-2", "2026-10", Day(15), Day(31), "b-3", "b-1", "b-2", 11, 0, 0, 0, 0, 0, 1, null),
+        new("2026-10", "m-1", "2026-10", Day(1), Day(31), "b-3", "b-1", "b-2", 22, 40, 37, 3, 0, 5, 6, 1, 2, 2),
+        new("2026-10", "m-2", "2026-09", new DateOnly(2026, 9, 1), new DateOnly(2026, 9, 30), "b-3", "b-1", "b-2", 1, 0, 0, -1, 0, 0, 0, 0, 0, 0),
+        new("2026-10", "m-2", "2026-10", Day(1), Day(14), "b-4", "b-1", "b-2", 9, 0, 0, 0, 0, 0, 0, 0, 1, 1),
+        new("2026-10", "m-2", "2026-10", Day(15), Day(31), "b-3", "b-1", "b-2", 11, 0, 0, 0, 0, 0, 0, 0, 1, null),
     ];
 
     private static readonly MonthHead Head = new(
-        October, FilingTo.County, "b-2", new string('0', 64), [new("2026-10", 2, 1, 42, 40, 37, 3, 0, 1, 4, 3), new("2026-09", 1, 0, 1, 0, 0, -1, 0, 0, 0, 0)]);
+        October, FilingTo.County, "b-2", new string('0', 64), [new("2026-10", 2, 1, 42, 40, 37, 3, 0, 5, 6, 1, 4, 3), new("2026-09", 1, 0, 1, 0, 0, -1, 0, 0, 0, 0, 0, 0)]);
 
     [Fact]
     public async Task The_file_of_a_month_is_these_bytes() => Assert.Equal(
         """
         {"addressee":"b-2","lines":[
-        {"member":"m-1","periods":[{"figures":{"articles":0,"attended":2,"columns":40,"days":22,"expected":2,"items":37,"reflections":3,"spoke":1},"from":"2026-10-01","place":"b-3","to":"2026-10-31"}]},
+        {"member":"m-1","periods":[{"figures":{"articles":0,"attended":2,"columns":40,"days":22,"expected":2,"items":37,"lessons":5,"reflections":3,"spoke":1,"suggestions":6},"from":"2026-10-01","place":"b-3","to":"2026-10-31"}]},
         {"adjustments":[{"figures":{"days":1,"reflections":-1},"month":"2026-09"}],"member":"m-2","periods":[
-        {"figures":{"articles":0,"attended":1,"columns":0,"days":9,"expected":1,"items":0,"reflections":0,"spoke":0},"from":"2026-10-01","place":"b-4","to":"2026-10-14"},
-        {"figures":{"articles":0,"attended":"disputed","columns":0,"days":11,"expected":1,"items":0,"reflections":0,"spoke":0},"from":"2026-10-15","place":"b-3","to":"2026-10-31"}]}],
+        {"figures":{"articles":0,"attended":1,"columns":0,"days":9,"expected":1,"items":0,"lessons":0,"reflections":0,"spoke":0,"suggestions":0},"from":"2026-10-01","place":"b-4","to":"2026-10-14"},
+        {"figures":{"articles":0,"attended":"disputed","columns":0,"days":11,"expected":1,"items":0,"lessons":0,"reflections":0,"spoke":0,"suggestions":0},"from":"2026-10-15","place":"b-3","to":"2026-10-31"}]}],
         "month":"2026-10","previous":"0000000000000000000000000000000000000000000000000000000000000000","sums":[
-        {"disputed":1,"figures":{"articles":0,"attended":3,"columns":40,"days":42,"expected":4,"items":37,"reflections":3,"spoke":1},"members":2,"month":"2026-10"},
-        {"disputed":0,"figures":{"articles":0,"attended":0,"columns":0,"days":1,"expected":0,"items":0,"reflections":-1,"spoke":0},"members":1,"month":"2026-09"}]}
+        {"disputed":1,"figures":{"articles":0,"attended":3,"columns":40,"days":42,"expected":4,"items":37,"lessons":5,"reflections":3,"spoke":1,"suggestions":6},"members":2,"month":"2026-10"},
+        {"disputed":0,"figures":{"articles":0,"attended":0,"columns":0,"days":1,"expected":0,"items":0,"lessons":0,"reflections":-1,"spoke":0,"suggestions":0},"members":1,"month":"2026-09"}]}
         """.ReplaceLineEndings(""),
         await WriteAsync(Rows));
 
@@ -48,6 +49,14 @@ public sealed class MonthFileTests
         Assert.DoesNotContain("m-1", sums, StringComparison.Ordinal);
         var notice = MonthFile.Notice(Head, "ab");
         Assert.Equal(Canonical(JsonNode.Parse(notice)!), notice);
+    }
+
+    [Fact]
+    public async Task A_month_that_was_frozen_before_lessons_were_counted_keeps_its_bytes()
+    {
+        using var file = new MemoryStream();
+        await MonthFile.Write(file, Head with { Format = 1 }, Rows.ToAsyncEnumerable(), default);
+        Assert.Equal(Regex.Replace(await WriteAsync(Rows), ""","(lessons|suggestions)":\d""", ""), Encoding.UTF8.GetString(file.ToArray()));
     }
 
     [Fact]

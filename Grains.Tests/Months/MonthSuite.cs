@@ -1,6 +1,7 @@
 using Grains.Corrections;
 using Grains.Filings;
 using Grains.Gatherings;
+using Grains.Media;
 using Grains.Members;
 using Grains.Months;
 using Grains.Organisation;
@@ -71,7 +72,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         await SessionAsync(member, came: false);
 
         var line = (await Lines.Of(member.Member, _month))!;
-        Assert.Equal([2, 4, 2, 1, 1, 1, 3, 2], line.Figures.Select(static it => it.Count));
+        Assert.Equal([2, 4, 2, 1, 1, 0, 0, 1, 3, 2], line.Figures.Select(static it => it.Count));
         Assert.False(line.Filed);
         foreach (var (figure, count) in line.Figures.Select(static it => (it.Figure, it.Count)))
         {
@@ -218,6 +219,43 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(0, await CountAsync($"select count(*) from month_line where month = {_month.Text} and about <> month and member = {member.Member}"));
         _month = closed;
         Assert.Equal(frozen, await FilesAsync());
+    }
+
+    [Fact]
+    public async Task A_fact_that_comes_months_late_is_filed_once_without_a_dispute()
+    {
+        var (member, first) = (await _scene.MemberAsync(_scene.Branch), _month);
+        await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
+        for (var later = 0; later < 5; later++, _month = _month.Add(1))
+        {
+            if (later == 3)
+            {
+                await SessionAsync(member, came: true, at: hub.Clock.Now());
+            }
+
+            await CloseAsync();
+        }
+
+        var adjustment = Assert.Single((await Lines.Of(member.Member, first)).Later);
+        Assert.Equal(first.Add(3).Text, adjustment.Month);
+        Assert.Equal([new MonthCount(MonthFigure.Expected, 1), new MonthCount(MonthFigure.Attended, 1)], adjustment.Figures);
+    }
+
+    [Fact]
+    public async Task An_item_that_is_read_again_after_clearing_the_titles_still_counts_once_that_day()
+    {
+        var (member, item) = (await _scene.MemberAsync(_scene.Branch), await PublishAsync("常识", StudyColumn.Basics));
+        for (var again = 0; again < 3; again++)
+        {
+            await ReadAsync(member, item, TimeSpan.FromMinutes(1));
+            Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Clear());
+        }
+
+        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[(int)MonthFigure.Items].Count);
+        Assert.Equal(1, await CountAsync($"select count(*) from ledger where member = {member.Member} and rule = 'read'"));
+        hub.Clock.Advance(TimeSpan.FromDays(2));
+        await hub.Services.GetRequiredService<CleanUp>().RunAsync();
+        Assert.Equal(0, await CountAsync($"select count(*) from reading where member = {member.Member} and coalesce(item, cleared_item) is not null"));
     }
 
     [Fact]

@@ -48,7 +48,7 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
 
         Assert.Equal([PointRules.Listening, PointRules.Listening], await RulesAsync(member));
         var view = await Own.Of(member);
-        Assert.Equal([("s-one", 300L), (null, 300L)], view.Lines.Select(static line => (line.Item, line.Heard)));
+        Assert.Equal([("s-one", 600L)], view.Lines.Select(static line => (line.Item, line.Heard)));
         Assert.Equal(600, Assert.Single(view.Days).Heard);
     }
 

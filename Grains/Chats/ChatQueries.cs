@@ -31,7 +31,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
 
     /// <summary>Whoever stands on the roster of the node or of a group below it, or belongs there beside the home roster.</summary>
-    private static readonly Sql Within = $"n.id = s.node and c.dissolved_at is null and substr(n.path, 1, length(c.path)) = c.path";
+    private static readonly Sql Within = $"n.id = s.node and c.kind in {Kinds} and c.dissolved_at is null and substr(n.path, 1, length(c.path)) = c.path";
 
     /// <summary>Raises the fence by one and reads the row, which the first one founds. Null where the node has no chat.</summary>
     internal Task<ChatRow?> Take(string chat, DateTimeOffset now, CancellationToken cancellation) => database.WriteAsync(

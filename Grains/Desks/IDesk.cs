@@ -11,9 +11,11 @@ public enum MatterKind
     Consultation, Correction, Declaration, Development,
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
+    Lesson,
     Minutes,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
+    Suggestion,
     Term, Transfer,
 }
 

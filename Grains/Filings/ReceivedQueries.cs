@@ -15,7 +15,7 @@ namespace Grains.Filings;
 public sealed record ReceivedMonth(string Month, string Addressee, DateTimeOffset At, string Sha256, string Previous, MonthSums[] Sums);
 
 /// <summary>A transfer that an organisation was told of.</summary>
-/// <param name="Category">Absent where a whole unit moved.</param>
+/// <param name="Category">As it was on that day. Absent where a whole unit moved.</param>
 [method: ExplicitConstructor]
 public sealed record ReceivedTransfer(DateTimeOffset At, string From, string To, Category? Category, long Members);
 
@@ -39,7 +39,9 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
             where i.addressee in {nodes} and f.sent_to in ('Centre', 'County') order by f.matter desc, n.name, n.id limit {Paging.Default}
             """, cancellation);
         var transfers = await database.Query<ReceivedTransfer>($"""
-            select i.at, t.source_name as "from", t.target_name as "to", m.category, t.members
+            select i.at, t.source_name as "from", t.target_name as "to", t.members,
+                coalesce((select c.from_category from organisation_change c
+                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at and c.from_category is not null order by c.seq limit 1), m.category) as category
             from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter left join member m on m.id = t.member
             where i.addressee in {nodes} and f.sent_to in ('Source', 'Target') order by i.at desc, i.id limit {Paging.Default}
             """, cancellation);
@@ -74,7 +76,7 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
     {
         public MonthSums Read() => new(
             Month, Members, Disputed, Of(MonthFigure.Days), Of(MonthFigure.Columns), Of(MonthFigure.Items), Of(MonthFigure.Reflections), Of(MonthFigure.Articles),
-            Of(MonthFigure.Spoke), Of(MonthFigure.Expected), Of(MonthFigure.Attended));
+            Of(MonthFigure.Lessons), Of(MonthFigure.Suggestions), Of(MonthFigure.Spoke), Of(MonthFigure.Expected), Of(MonthFigure.Attended));
 
         private long Of(MonthFigure figure) => Figures.GetValueOrDefault(JsonNamingPolicy.CamelCase.ConvertName($"{figure}"));
     }

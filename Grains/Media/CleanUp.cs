@@ -38,6 +38,7 @@ public sealed class CleanUp(HubDatabase database, MediaStore media, TimeProvider
         await database.Execute($"delete from inbox where at < {now - Told}", cancellation);
         var oldest = DateOnly.FromDateTime(now.UtcDateTime).AddMonths(-ReadingMonths);
         await database.Execute($"delete from reading where day < {oldest}", cancellation);
+        await database.Execute($"update reading set cleared_item = null where cleared_item is not null and day < {DateOnly.FromDateTime((now - Age).UtcDateTime)}", cancellation);
         await database.Execute($"delete from quiz_answer where day < {oldest}", cancellation);
         await database.Execute($"delete from address_code where at < {now - Age}", cancellation);
         var (before, uploads) = (now - Age, 0);

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Dapper;
+using Grains.Chats;
 using Storage;
 
 namespace Grains.Media;
@@ -20,6 +21,9 @@ public enum MediaPurpose
     Voice,
     Video,
     File,
+    Lesson,
+    /// <summary>A piece of an unfinished upload: <see cref="ResumableUploads"/>.</summary>
+    Part,
 }
 
 /// <summary>A picture to save; the caller has looked at its type and size in pixels.</summary>
@@ -42,7 +46,7 @@ public sealed record NewMedia(
     public long Most { get; init; } = MediaStore.MostBytes;
 }
 
-/// <summary>The stream is longer than <see cref="NewMedia.Most"/>; nothing was saved.</summary>
+/// <summary>The stream is longer than <see cref="NewMedia.Most"/>, or does not fit into its chat; nothing was saved.</summary>
 public sealed class MediaTooLargeException : Exception
 {
     public MediaTooLargeException() : this("The upload is larger than allowed.")
@@ -85,7 +89,10 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
 
     // Thumbnails go with their original.
 
-    private const string SavedSql = "select coalesce(sum(bytes), 0) from media where owner = @Owner and created_at >= @Since and coalesce(gathering, '') not like 'chat-%'";
+    private const string SavedSql = """
+        select coalesce(sum(bytes), 0) from media
+        where owner = @Owner and created_at >= @Since and coalesce(gathering, '') not like 'chat-%' and purpose not in ('Lesson', 'Part')
+        """;
 
     // A picture that no entry carries, uploaded long enough ago that its message cannot still be under way. Messages have
     // client ids, by which an index finds those of an author.
@@ -101,18 +108,21 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 where e.consultation = m.consultation and e.kind = 'Message' and e.author = m.owner
                     and e.body like '%"media":"' || m.id || '"%')
             and not exists (select 1 from transfer_paper e where e.transfer = m.transfer and e.media = m.id)
+            and not exists (select 1 from lesson e where e.media = m.id)
         order by m.created_at limit @Count
         """;
 
     private readonly IMediaBlobs _blobs = database.Product == "sqlite" ? new FileBlobs(database) : new PostgresBlobs(database);
 
     /// <summary>Saves what the stream holds from its start on, which is read twice, and answers its row.</summary>
-    /// <exception cref="MediaTooLargeException">More than <see cref="NewMedia.Most"/>.</exception>
+    /// <exception cref="MediaTooLargeException">More than <see cref="NewMedia.Most"/>, or than its chat has room for.</exception>
     public async Task<MediaRow> SaveAsync(NewMedia media, Stream content, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(media);
         ArgumentNullException.ThrowIfNull(content);
-        if (content.Length > media.Most)
+        var inChat = media.Gathering is { } place && Chat.Is(place);
+        Sql used = $"select cast(coalesce(sum(bytes), 0) as bigint) from media where gathering = {media.Gathering}";
+        if (content.Length > media.Most || (inChat && await database.First<long>(used, cancellation) + content.Length > ChatLimits.AllMost))
         {
             throw new MediaTooLargeException();
         }
@@ -124,11 +134,25 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
             Ids.New("p-"), media.Owner, media.Gathering, media.Consultation, media.Transfer, media.Purpose, media.Original, media.ContentType, content.Length,
             sha256, media.Width, media.Height, media.Seconds, time.GetUtcNow(), media.Name);
         await _blobs.SaveAsync(sha256, content, cancellation);
-        using var lease = await database.WriteAsync(cancellation);
         var parameters = new DynamicParameters(row);
         parameters.Add("PurposeName", Names.Of(row.Purpose));
-        await lease.Connection.ExecuteAsync(new CommandDefinition(InsertSql, parameters, cancellationToken: cancellation));
-        return row;
+        var saved = await database.WriteAsync(
+            async (connection, transaction) =>
+            {
+                if (inChat)
+                {
+                    // Locks the chat's node, so that two uploads cannot both take the last of the room.
+                    await transaction.Execute($"update node set name = name where id = {Chat.NodeOf(media.Gathering!)}");
+                    if ((await transaction.Query<long>(used))[0] + row.Bytes > ChatLimits.AllMost)
+                    {
+                        return false;
+                    }
+                }
+
+                return await connection.ExecuteAsync(new CommandDefinition(InsertSql, parameters, transaction, cancellationToken: cancellation)) > 0;
+            },
+            cancellation);
+        return saved ? row : throw new MediaTooLargeException();
     }
 
     /// <summary>The picture's particulars; null where there is none.</summary>
@@ -146,7 +170,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         return _blobs.OpenAsync(media.Sha256, cancellation);
     }
 
-    /// <summary>Bytes that a member has uploaded since then, thumbnails among them; what went into chats counts for those.</summary>
+    /// <summary>Bytes that a member has uploaded since then, thumbnails among them; chats and lessons have limits of their own.</summary>
     public Task<long> SavedAsync(string owner, DateTimeOffset since, CancellationToken cancellation = default) =>
         database.FirstAsync<long>(SavedSql, new { Owner = owner, Since = since }, cancellation);
 

@@ -109,6 +109,22 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("media", "图片与录音", ["media"], """
             select purpose, content_type, bytes, width, height, seconds, created_at from media where owner = @Member order by created_at
             """),
+        new("lessons", "微党课", ["lesson", "lesson_award"], """
+            select l.title, l.text_author, n.name as organisation, l.at, l.released_at, l.withdrawn_at, l.withdrawn_why
+            from lesson l join node n on n.id = l.node where l.member = @Member order by l.at
+            """),
+        new("lessonShares", "听过和分享的微党课", ["lesson_listener", "lesson_share"], """
+            select case when l.withdrawn_at is null then l.title end as title, p.played as played_half, n.name as shared_with, s.at
+            from lesson_listener p join lesson l on l.id = p.lesson
+            left join lesson_share s on s.lesson = p.lesson and s.member = p.member left join node n on n.id = s.node
+            where p.member = @Member order by l.at, s.at
+            """),
+        new("suggestions", "建议", ["suggestion"], """
+            select text, at, state, due_at, answer, answered_at from suggestion where member = @Member order by at
+            """),
+        new("followedSuggestions", "关注的建议", ["suggestion_follower"], """
+            select suggestion, at from suggestion_follower where member = @Member order by at
+            """),
         new("corrections", "更正申请", ["correction"], """
             select field, about, was, wanted, reason, filed_at, state, answer, decided_at from correction where member = @Member order by filed_at
             """),
@@ -124,7 +140,7 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             join study_item i on i.id = r.item join study_text t on t.item = i.id and t.version = i.version where r.member = @Member order by r.nth
             """),
         new("reading", "阅读时间", ["reading"], """
-            select r.day, t.title, r.read_ms / 1000 as read_seconds, r.heard_ms / 1000 as heard_seconds
+            select r.day, coalesce(t.title, (select l.title from lesson l where l.id = r.item and l.withdrawn_at is null)) as title, r.read_ms / 1000 as read_seconds, r.heard_ms / 1000 as heard_seconds
             from reading r left join study_item i on i.id = r.item left join study_text t on t.item = i.id and t.version = i.version
             where r.member = @Member order by r.day, r.nth
             """),
@@ -134,7 +150,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             left join quiz_mistake m on m.member = a.member and m.question = a.question where a.member = @Member order by a.day, a.nth
             """),
         new("months", "每月参与", ["month_line"], """
-            select l.month, l.about, l.since as first_day, l.until as last_day, n.name as organisation, l.days, l.columns, l.items, l.reflections, l.articles, l.spoke, l.expected, l.attended
+            select l.month, l.about, l.since as first_day, l.until as last_day, n.name as organisation, l.days, l.columns, l.items, l.reflections, l.articles,
+                l.lessons, l.suggestions, l.spoke, l.expected, l.attended
             from month_line l join node n on n.id = l.node where l.member = @Member order by l.month, l.about, l.since
             """),
         new("sessions", "登录设备", ["session"], """

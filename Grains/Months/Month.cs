@@ -21,6 +21,9 @@ public enum MonthFigure
     Reflections,
     /// <summary>Own articles that were published.</summary>
     Articles,
+    /// <summary>Lessons that the member recorded and that were not withdrawn.</summary>
+    Lessons,
+    Suggestions,
     /// <summary>Gatherings in which the member spoke.</summary>
     Spoke,
     /// <summary>Sessions at which the member was expected.</summary>
@@ -80,7 +83,7 @@ public sealed record MonthLine(string Month, DateTimeOffset FreezesAt, bool File
 
 /// <summary>One event behind a figure, for the member alone.</summary>
 /// <param name="Title">Of the item or gathering; absent where the reader has cleared it, and for a visit.</param>
-/// <param name="Item">The study item to open.</param>
+/// <param name="Item">The study item or lesson to open.</param>
 /// <param name="Gathering">The gathering to open.</param>
 [method: ExplicitConstructor]
 public sealed record MonthEvent(DateOnly Day, StudyColumn? Column, string? Title, string? Item, string? Gathering);

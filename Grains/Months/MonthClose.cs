@@ -21,10 +21,12 @@ public sealed partial class MonthClose(
 {
     /// <summary>Members whose lines are written together: some 50,000 events.</summary>
     private const int Part = 400;
+    /// <summary>How far back late facts are filed. Older months cannot be counted again, because their reading is deleted.</summary>
+    private const int AdjustedMonths = 11;
     private const int SentAtOnce = 50;
     private static readonly BulkTable Lines = new(
         "month_line",
-        "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, spoke, expected, attended");
+        "month, member, about, since, until, node, centre, office, days, columns, items, reflections, articles, lessons, suggestions, spoke, expected, attended");
 
     private Task _running = Task.CompletedTask;
 
@@ -96,15 +98,13 @@ public sealed partial class MonthClose(
         var spans = stays.SelectMany(its => MonthPlaces.Spans(month, [.. its], calendar).Where(span => nodes.ContainsKey(span.Node)).Select(span => (its.Key, span))).ToList();
         var rows = await Rows(month, $"{month}", spans, disputes, nodes, cancellation);
 
-        // Facts that come later mostly belong to the month before; a dispute may have been decided of an older one.
-        string before = $"{month.Add(-1)}", oldest = $"{month.Add(-Month.Back)}";
-        string[] earlier =
-        [
-            .. disputes.SelectMany(static its => its).Select(static it => it.Month)
-                .Where(it => string.CompareOrdinal(it, before) < 0 && string.CompareOrdinal(it, oldest) >= 0).Append(before).Distinct(),
-        ];
+        // The month before is counted again for everybody, older ones only for the few for whom something has changed.
+        string[] older = [.. Enumerable.Range(2, AdjustedMonths - 1).Select(back => month.Add(-back).Text)];
+        string[] changed = [.. (await Changed(members, older, cancellation)).Union(disputes.Select(static its => its.Key))];
         var filed = (await database.Query<MonthRow>($"""
-            select * from month_line where about in {earlier} and member in {members} and month < {month.Text} order by member, month, since
+            select * from month_line where about = {month.Add(-1).Text} and member in {members} and month < {month.Text}
+            union all select * from month_line where about in {older} and member in {changed} and month < {month.Text}
+            order by member, month, since
             """, cancellation)).ToLookup(static row => row.About);
         foreach (var about in filed)
         {
@@ -125,6 +125,31 @@ public sealed partial class MonthClose(
         }
 
         return rows;
+    }
+
+    /// <summary>
+    /// The members whose totals over these months differ from what was filed. Visits and reading are left out: the server dates
+    /// them as they happen, so they are never a month late.
+    /// </summary>
+    private async Task<List<string>> Changed(string[] members, string[] months, CancellationToken cancellation)
+    {
+        var changed = new List<string>();
+        Sql lines = $"from month_line where about in {months} and member in {members}";
+        var filed = (await database.Query<MonthCounts>($"""
+            select member, 0 as days, 0 as columns, 0 as items, cast(sum(reflections) as bigint) as reflections, cast(sum(articles) as bigint) as articles,
+                cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
+                cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected, cast(sum(attended) as bigint) as attended
+            {lines} group by member
+            """, cancellation)).ToDictionary(static row => row.Member, static row => row.All);
+        var spans = await database.Query<(string Member, DateOnly Since, DateOnly Until)>(
+            $"select member, min(since) as since, max(until) as until {lines} and month = about group by member", cancellation);
+        foreach (var same in spans.GroupBy(static it => (it.Since, it.Until), static it => it.Member))
+        {
+            var counted = await facts.Count([.. same], same.Key.Since, same.Key.Until, cancellation, daily: false);
+            changed.AddRange(same.Where(member => !counted[member].SequenceEqual(filed[member])));
+        }
+
+        return changed;
     }
 
     /// <summary>What the facts and the decisions say now about these people, place by place.</summary>
@@ -154,7 +179,7 @@ public sealed partial class MonthClose(
     }
 
     private static MonthRow Row(string month, string member, string about, MonthSpan span, (string Centre, string Office) to, long?[] f) =>
-        new(month, member, about, span.Since, span.Until, span.Node, to.Centre, to.Office, f[0], f[1], f[2], f[3], f[4], f[5], f[6], f[7]);
+        new(month, member, about, span.Since, span.Until, span.Node, to.Centre, to.Office, f[0], f[1], f[2], f[3], f[4], f[5], f[6], f[7], f[8], f[9]);
 
     private async Task File(Month month, CancellationToken cancellation)
     {
@@ -172,7 +197,8 @@ public sealed partial class MonthClose(
             var id = $"{month}/{to.Id}";
             await Must(new Changes()
                 .May($"""
-                    insert into month_file (month, addressee, people, sha256, previous) values ({month.Text}, {to.Id}, {people}, {sha256}, {previous}) on conflict do nothing
+                    insert into month_file (month, addressee, people, sha256, previous, format)
+                    values ({month.Text}, {to.Id}, {people}, {sha256}, {previous}, {MonthFile.Format}) on conflict do nothing
                     """)
                 .May($"""
                     insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
@@ -201,8 +227,8 @@ public sealed partial class MonthClose(
             """))
         {
             var month = Month.Parse(filing.Id.Split('/')[0])!.Value;
-            var file = (await database.First<FileRow>($"select people, sha256, previous from month_file where month = {month.Text} and addressee = {filing.Addressee}"))!;
-            var head = await Head(month, filing.To, filing.Addressee, file.Previous, default);
+            var file = (await database.First<FileRow>($"select people, sha256, previous, format from month_file where month = {month.Text} and addressee = {filing.Addressee}"))!;
+            var head = await Head(month, filing.To, filing.Addressee, file.Previous, default) with { Format = file.Format };
             var (_, noted) = await post.Send(filing with { File = new FilingFile(file.Sha256, (stream, stop) => Write(stream, head, file.People, stop)) }, now);
             await commands.Run(noted);
         }
@@ -212,11 +238,13 @@ public sealed partial class MonthClose(
         new(month, to, addressee, previous, await database.Query<MonthSums>($"""
             select about as month, count(*) as members, cast(sum(disputed) as bigint) as disputed, cast(sum(days) as bigint) as days, cast(sum(columns) as bigint) as columns,
                 cast(sum(items) as bigint) as items, cast(sum(reflections) as bigint) as reflections, cast(sum(articles) as bigint) as articles,
+                cast(sum(lessons) as bigint) as lessons, cast(sum(suggestions) as bigint) as suggestions,
                 cast(sum(spoke) as bigint) as spoke, cast(sum(expected) as bigint) as expected, cast(sum(attended) as bigint) as attended
             from (
                 select about, member, max(case when days is null or columns is null or items is null or reflections is null or articles is null or spoke is null
-                        or expected is null or attended is null then 1 else 0 end) as disputed,
+                        or lessons is null or suggestions is null or expected is null or attended is null then 1 else 0 end) as disputed,
                     sum(coalesce(days, 0)) as days, sum(coalesce(columns, 0)) as columns, sum(coalesce(items, 0)) as items, sum(coalesce(reflections, 0)) as reflections,
+                    sum(coalesce(lessons, 0)) as lessons, sum(coalesce(suggestions, 0)) as suggestions,
                     sum(coalesce(articles, 0)) as articles, sum(coalesce(spoke, 0)) as spoke, sum(coalesce(expected, 0)) as expected, sum(coalesce(attended, 0)) as attended
                 from month_line where month = {month.Text} and {Of(to, addressee)} group by about, member) people
             group by about order by about desc
@@ -267,7 +295,7 @@ public sealed partial class MonthClose(
     private sealed record Addressee(string Id, string Centre);
 
     [method: ExplicitConstructor]
-    private sealed record FileRow(bool People, string Sha256, string Previous);
+    private sealed record FileRow(bool People, string Sha256, string Previous, int Format);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

@@ -8,9 +8,10 @@ namespace Grains.Months;
 /// <summary>A member's figures as the database adds them up, in the order of <see cref="MonthFigure"/>.</summary>
 [method: ExplicitConstructor]
 internal sealed record MonthCounts(
-    string Member, long? Days, long? Columns, long? Items, long? Reflections, long? Articles, long? Spoke, long? Expected, long? Attended)
+    string Member, long? Days, long? Columns, long? Items, long? Reflections, long? Articles, long? Lessons, long? Suggestions,
+    long? Spoke, long? Expected, long? Attended)
 {
-    public long?[] All => [Days, Columns, Items, Reflections, Articles, Spoke, Expected, Attended];
+    public long?[] All => [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
 }
 
 /// <summary>Counts what members did in a month, for any number of them in one statement, and lists the events behind a figure.</summary>
@@ -34,9 +35,11 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
     }
 
     /// <summary>What stands in the facts of these days.</summary>
+    /// <param name="daily">False leaves out visits and reading, which are most of the work.</param>
     // Each part is a range of an index that begins with the member, so the cost follows what was done in the month.
-    internal async Task<Dictionary<string, long?[]>> Count(string[] members, DateOnly since, DateOnly until, CancellationToken cancellation)
+    internal async Task<Dictionary<string, long?[]>> Count(string[] members, DateOnly since, DateOnly until, CancellationToken cancellation, bool daily = true)
     {
+        var first = daily ? since : until.AddDays(1);
         var (from, to) = Span(since, until);
         Sql sessions = $"""
             from roster_line r join gathering g on g.id = r.gathering where r.member = m.id and g.opened_at >= {from} and g.opened_at < {to}
@@ -44,14 +47,16 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
         return (await database.Query<MonthCounts>($"""
             select m.id as member,
                 (select count(*) from participation p where p.member = m.id and p.kind = 'login'
-                    and p.key >= {Visit + since.Text()} and p.key <= {Visit + until.Text()}) as days,
+                    and p.key >= {Visit + first.Text()} and p.key <= {Visit + until.Text()}) as days,
                 (select count(distinct r.day || r.col) from reading r
-                    where r.member = m.id and r.day >= {since} and r.day <= {until} and r.col is not null) as columns,
+                    where r.member = m.id and r.day >= {first} and r.day <= {until} and r.col is not null) as columns,
                 (select count(*) from reading r
-                    where r.member = m.id and r.day >= {since} and r.day <= {until} and r.col is not null and r.counted = 1) as items,
+                    where r.member = m.id and r.day >= {first} and r.day <= {until} and r.col is not null and r.counted = 1) as items,
                 (select count(*) from reflection f where f.member = m.id and f.at >= {from} and f.at < {to} and f.gone is null) as reflections,
                 (select count(*) from study_item i join study_text t on t.item = i.id and t.version = 1
                     where i.member = m.id and t.at >= {from} and t.at < {to}) as articles,
+                (select count(*) from lesson l where l.member = m.id and l.at >= {from} and l.at < {to} and l.withdrawn_at is null) as lessons,
+                (select count(*) from suggestion s where s.member = m.id and s.at >= {from} and s.at < {to}) as suggestions,
                 (select count(*) {sessions} and {Speaks}) as spoke,
                 (select count(*) {sessions} and r.expected = 1) as expected,
                 (select count(*) {sessions} and r.expected = 1 and {Came}) as attended
@@ -105,6 +110,8 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                 """, cancellation),
             MonthFigure.Reflections => Dated(reflections),
             MonthFigure.Articles => Dated(articles),
+            MonthFigure.Lessons => Dated($"select at, title, id as item, null as gathering from lesson where member = {member} and at >= {from} and at < {to} and withdrawn_at is null"),
+            MonthFigure.Suggestions => Dated($"select at, text as title, null as item, null as gathering from suggestion where member = {member} and at >= {from} and at < {to}"),
             _ => Dated(sessions),
         };
 

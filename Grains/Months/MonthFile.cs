@@ -9,9 +9,9 @@ namespace Grains.Months;
 [method: ExplicitConstructor]
 internal sealed record MonthRow(
     string Month, string Member, string About, DateOnly Since, DateOnly Until, string Node, string Centre, string Office, long? Days, long? Columns, long? Items,
-    long? Reflections, long? Articles, long? Spoke, long? Expected, long? Attended)
+    long? Reflections, long? Articles, long? Lessons, long? Suggestions, long? Spoke, long? Expected, long? Attended)
 {
-    public long?[] Figures => [Days, Columns, Items, Reflections, Articles, Spoke, Expected, Attended];
+    public long?[] Figures => [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
 }
 
 /// <summary>Sums of the lines that an addressee got, for the month itself and for each earlier one that was added to.</summary>
@@ -19,14 +19,16 @@ internal sealed record MonthRow(
 /// <param name="Disputed">People of whom a figure is left out because it was in dispute.</param>
 [method: ExplicitConstructor]
 public sealed record MonthSums(
-    string Month, long Members, long Disputed, long Days, long Columns, long Items, long Reflections, long Articles, long Spoke, long Expected, long Attended)
+    string Month, long Members, long Disputed, long Days, long Columns, long Items, long Reflections, long Articles, long Lessons, long Suggestions,
+    long Spoke, long Expected, long Attended)
 {
-    internal long?[] Figures => [Days, Columns, Items, Reflections, Articles, Spoke, Expected, Attended];
+    internal long?[] Figures => [Days, Columns, Items, Reflections, Articles, Lessons, Suggestions, Spoke, Expected, Attended];
 }
 
 /// <summary>What an addressee's file says about itself.</summary>
 /// <param name="Previous">What the file before it hashes to; empty for the first.</param>
-internal sealed record MonthHead(Month Month, FilingTo To, string Addressee, string Previous, IReadOnlyList<MonthSums> Sums);
+/// <param name="Format">1 for files from before lessons and suggestions were counted.</param>
+internal sealed record MonthHead(Month Month, FilingTo To, string Addressee, string Previous, IReadOnlyList<MonthSums> Sums, int Format = MonthFile.Format);
 
 /// <summary>
 /// The file that is filed of a month: canonical JSON (RFC 8785), so the same lines are always the same bytes. Names of
@@ -34,6 +36,7 @@ internal sealed record MonthHead(Month Month, FilingTo To, string Addressee, str
 /// </summary>
 internal static class MonthFile
 {
+    public const int Format = 2;
     private const int Flushed = 64 * 1024;
     private static readonly (string Name, int At)[] Names =
         [.. Enum.GetValues<MonthFigure>().Select(static it => (JsonNamingPolicy.CamelCase.ConvertName($"{it}"), (int)it)).OrderBy(static it => it.Item1, StringComparer.Ordinal)];
@@ -52,7 +55,7 @@ internal static class MonthFile
             {
                 if (line.Count > 0 && line[0].Member != row.Member)
                 {
-                    Write(json, line);
+                    Write(json, line, head.Format);
                     line.Clear();
                     if (json.BytesPending > Flushed)
                     {
@@ -63,13 +66,13 @@ internal static class MonthFile
                 line.Add(row);
             }
 
-            Write(json, line);
+            Write(json, line, head.Format);
             json.WriteEndArray();
         }
 
         json.WriteString("month", $"{head.Month}");
         json.WriteString("previous", head.Previous);
-        Write(json, head.Sums);
+        Write(json, head.Sums, head.Format);
         json.WriteEndObject();
     }
 
@@ -83,14 +86,14 @@ internal static class MonthFile
             json.WriteString("month", $"{head.Month}");
             json.WriteString("previous", head.Previous);
             json.WriteString("sha256", sha256);
-            Write(json, head.Sums);
+            Write(json, head.Sums, head.Format);
             json.WriteEndObject();
         }
 
         return System.Text.Encoding.UTF8.GetString(stream.ToArray());
     }
 
-    private static void Write(Utf8JsonWriter json, List<MonthRow> line)
+    private static void Write(Utf8JsonWriter json, List<MonthRow> line, int format)
     {
         if (line.Count == 0)
         {
@@ -104,7 +107,7 @@ internal static class MonthFile
             foreach (var row in line.Where(static row => row.About != row.Month))
             {
                 json.WriteStartObject();
-                Write(json, row.Figures, isAddition: true);
+                Write(json, row.Figures, format, isAddition: true);
                 json.WriteString("month", row.About);
                 json.WriteEndObject();
             }
@@ -117,7 +120,7 @@ internal static class MonthFile
         foreach (var row in line.Where(static row => row.About == row.Month))
         {
             json.WriteStartObject();
-            Write(json, row.Figures, isAddition: false);
+            Write(json, row.Figures, format, isAddition: false);
             json.WriteString("from", row.Since.Text());
             json.WriteString("place", row.Node);
             json.WriteString("to", row.Until.Text());
@@ -129,11 +132,16 @@ internal static class MonthFile
     }
 
     /// <param name="isAddition">Only what changes is said.</param>
-    private static void Write(Utf8JsonWriter json, long?[] figures, bool isAddition)
+    private static void Write(Utf8JsonWriter json, long?[] figures, int format, bool isAddition)
     {
         json.WriteStartObject("figures");
         foreach (var (name, at) in Names)
         {
+            if (format == 1 && (MonthFigure)at is MonthFigure.Lessons or MonthFigure.Suggestions)
+            {
+                continue;
+            }
+
             if (figures[at] is not { } count)
             {
                 json.WriteString(name, "disputed");
@@ -147,14 +155,14 @@ internal static class MonthFile
         json.WriteEndObject();
     }
 
-    private static void Write(Utf8JsonWriter json, IReadOnlyList<MonthSums> sums)
+    private static void Write(Utf8JsonWriter json, IReadOnlyList<MonthSums> sums, int format)
     {
         json.WriteStartArray("sums");
         foreach (var sum in sums)
         {
             json.WriteStartObject();
             json.WriteNumber("disputed", sum.Disputed);
-            Write(json, sum.Figures, isAddition: false);
+            Write(json, sum.Figures, format, isAddition: false);
             json.WriteNumber("members", sum.Members);
             json.WriteString("month", sum.Month);
             json.WriteEndObject();

@@ -11,6 +11,8 @@ public static class PointRules
     public const string Listening = "listening";
     public const string Quiz = "quiz";
     public const string Reflection = "reflection";
+    public const string Lesson = "lesson";
+    public const string LessonShared = "lesson.shared";
     /// <summary>Messages of one gathering that earn; also the rule's <see cref="PointRule.PerSource"/>.</summary>
     public const int SpokeMost = 3;
     /// <summary>Members who must have company for points: so many stayed to the share that counts as attended, so many are inside when one speaks.</summary>

@@ -94,7 +94,7 @@ public static class Rulebook
     public static readonly Refusal PostFile = new("post.file", "文件不存在、不属于你，或者已被隐藏。", "The file does not exist, is not yours, or was hidden.", 400);
     public static readonly Refusal ChatNotice = new("chat.notice", "公告由本支部或本小组的负责人发布。", "Notices are posted by the officers of the branch or group.", 403);
     public static readonly Refusal ChatUntil = new("chat.until", "请选择公告置顶到哪一天，最长一年。", "Please choose the day until which the notice stays on top, within a year.", 400);
-    public static readonly Refusal ChatFull = new("chat.full", "本群的文件、图片和录像已满 5 GB，不能再上传；文字消息照常发送。", "This chat has used its 5 GB for files, pictures and videos. You can still send messages without files.");
+    public static readonly Refusal ChatFull = new("chat.full", "本群的 5 GB 空间放不下这个文件了；文字消息照常发送。", "There isn't enough of this chat's 5 GB left for this file. You can still send messages without files.");
     public static readonly Refusal EditOther = new("edit.other", "只能修改自己发的消息。", "You can only change your own messages.", 403);
     public static readonly Refusal EditLate = new("edit.late", "发出超过 10 分钟，不能再修改。", "Messages can only be changed within 10 minutes.");
     public static readonly Refusal ReactEmoji = new("react.emoji", "不支持这个表情。", "This reaction isn't available.", 400);
@@ -149,9 +149,28 @@ public static class Rulebook
     public static readonly Refusal MediaDisk = new("media.disk", "服务器空间不足，暂时不能上传图片和录音录像；文字消息照常发送。", "The hub is running out of space and accepts no pictures or recordings for now. You can still send messages without files.", 503);
 
     public static readonly Refusal ClipType = new("media.clip-type", "只支持浏览器录制的 WebM、Ogg 和 MP4。", "Only WebM, Ogg and MP4 recordings made by a browser are accepted.", 415);
+    public static readonly Refusal RecordingType = new("media.recording-type", "这个文件不是每部手机都能播放。请用 MP4（H.264/AAC）、M4A 或 MP3；用相机拍摄时，请关闭“高效视频”（HEVC）。", "This file won't play on every phone. Use MP4 (H.264/AAC), M4A or MP3. In your camera's settings, turn off high-efficiency video (HEVC).", 415);
     public static readonly Refusal ClipSize = new("media.clip-size", "录音不超过 2 MB，录像不超过 10 MB，都不超过 60 秒。", "Voice messages can have up to 2 MB, videos up to 10 MB, both up to 60 seconds.", 413);
     public static readonly Refusal ChatClip = new("media.chat-clip", "录音不超过 60 秒、2 MB；录像不超过 5 分钟、200 MB。", "Voice messages can have up to 60 seconds and 2 MB, videos up to 5 minutes and 200 MB.", 413);
     public static readonly Refusal FileSize = new("media.file-size", "文件不超过 50 MB，文件名不超过 120 个字。", "Files can have up to 50 MB and a name of up to 120 characters.", 413);
+
+    // Lessons
+    public static readonly Refusal LessonSize = new("lesson.size", "微党课最长 5 分钟，不超过 200 MB。", "A lesson can be up to 5 minutes long and 200 MB in size.", 413);
+    public static readonly Refusal LessonIncomplete = new("lesson.incomplete", "还没有上传完，请再发送一次。", "The upload isn't complete. Please send it again.");
+    public static readonly Refusal LessonScript = new("lesson.script", "只能为标有“可配音”的文章配音。", "You can only voice a text that is marked for voicing.");
+    public static readonly Refusal LessonReviewer = new("lesson.reviewer", "本支部以外，由各组织的宣传委员、书记或副书记发布给自己的成员。", "Outside its own branch, a lesson is released by each organisation's publicity officer, secretary or deputy.", 403);
+    public static readonly Refusal LessonOwn = new("lesson.own", "自己的微党课须由另一个人审核发布。", "Somebody else has to release your own lesson.", 403);
+    public static readonly Refusal LessonCall = new("lesson.call", "请填写主题（最多 60 个字），并选择一年以内的截止日期。", "Enter a topic of up to 60 characters and a last day within the next year.", 400);
+    public static readonly Refusal LessonCalls = new("lesson.calls", "同时最多进行 5 次征集，请先取消一次。", "Five calls are open already. Cancel one first.");
+    public static readonly Refusal LessonCallOver = new("lesson.call-over", "这次征集已经结束。不参加征集，也可以发送这节课。", "This call has ended. You can still send your lesson without it.");
+
+    // Suggestions
+    public static readonly Refusal SuggestionExists = new("suggestion.exists", "这条消息已经转为建议了。", "This message is already a suggestion.");
+    public static readonly Refusal SuggestionOwner = new("suggestion.owner", "请从名单里选一位负责人。", "Choose an owner from the list.", 400);
+    public static readonly Refusal SuggestionText = new("suggestion.text", "请用文字写明你的建议，最多 500 个字。", "Describe your suggestion in up to 500 characters.", 400);
+    public static readonly Refusal SuggestionsOpen = new("suggestion.open", "你有 10 条建议还在等答复，请稍后再提。", "Ten of your suggestions are waiting for an answer. Please send the next one later.");
+    public static readonly Refusal SuggestionAnswer = new("suggestion.answer", "请选择已办、限期办（一年以内）或不采纳（写明原因）；说明最多 500 个字。", "Answer with done, a date within a year, or no and a reason. The text can have up to 500 characters.", 400);
+    public static readonly Refusal SuggestionClosed = new("suggestion.closed", "这条建议已经办结。", "This suggestion already has its final answer.");
 
     // Consultations
     public static readonly Refusal ConsultationSubject = new("consultation.subject", "请填写要咨询的事，最多 100 个字。", "A question needs a subject, at most 100 characters.", 400);
@@ -339,6 +358,7 @@ public static class Rulebook
 
     // Import, export, audit, corrections
     public static readonly Refusal DataRolls = new("data.rolls", "只有本组织或上级组织的书记、副书记、组织委员可以导入、导出和更正名册。", "Only the secretary, deputy or organisation officer of this organisation or one above it can import, export and correct its rolls.", 403);
+    public static readonly Refusal DataFilings = new("data.filings", "备案由书记、副书记和组织委员查阅。你自己的数字在“我的学习”里。", "Only secretaries, deputies and organisation officers can read filings. Your own figures are under Me.", 403);
     public static readonly Refusal DataNumbers = new("data.numbers", "只有书记和组织委员可以导出登记号码。", "Only the secretary and the organisation officer can export registration numbers.", 403);
     public static readonly Refusal DataAudit = new("data.audit", "只有本组织或上级组织的书记、纪检委员可以查阅审计记录。", "Only the secretary or discipline officer of this organisation or one above it can read its audit.", 403);
     public static readonly Refusal ImportFile = new("import.file", "文件不是可读取的表格：请用 XLSX，或 UTF-8、GB18030 编码的 CSV，不超过 64 MB。", "The file cannot be read as a table: send XLSX, or CSV in UTF-8 or GB18030, of at most 64 MB.", 400);

@@ -41,7 +41,7 @@ public sealed class OwnReading(CommandRunner commands, HubDatabase database, Hub
             from reading where member = {member} and day >= {since} group by day order by day desc
             """, cancellation);
         var lines = await database.Query<ReadingLine>($"""
-            select r.day, r.item, t.title, r.read_ms / 1000 as read, r.heard_ms / 1000 as heard
+            select r.day, r.item, coalesce(t.title, (select l.title from lesson l where l.id = r.item and l.withdrawn_at is null)) as title, r.read_ms / 1000 as read, r.heard_ms / 1000 as heard
             from reading r left join study_item i on i.id = r.item left join study_text t on t.item = i.id and t.version = i.version
             where r.member = {member} and r.day >= {since} order by r.day desc, r.nth desc limit {Paging.Most}
             """, cancellation);

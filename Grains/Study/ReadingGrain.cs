@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Lessons;
 using Grains.Members;
 using Grains.Points;
 using Grains.Rules;
@@ -28,7 +29,7 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
         (_book, _rows, _given) = (new ReadingBook(calendar), [], []);
         var yesterday = calendar.DateOf(clock.GetUtcNow()).AddDays(-1);
         foreach (var row in await database.Query<ReadingRow>($"""
-            select day, nth, coalesce(item, '') as item, read_ms, heard_ms from reading where member = {Id} and day >= {yesterday}
+            select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading where member = {Id} and day >= {yesterday}
             """, cancellationToken))
         {
             // What was cleared still counts, under no name that an item can have.
@@ -64,7 +65,7 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
                 insert into reading (member, day, nth, item, read_ms, heard_ms, col, counted)
                 values ({Id}, {key.Day}, {nth}, {key.Item}, {(long)time.Read.TotalMilliseconds}, {(long)time.Heard.TotalMilliseconds},
                     (select col from study_item where id = {key.Item} and col <> {StudyColumn.News}), {time.All >= ReadingBook.OpenLeast})
-                on conflict (member, day, nth) do update set read_ms = excluded.read_ms, heard_ms = excluded.heard_ms,
+                on conflict (member, day, nth) do update set item = excluded.item, read_ms = excluded.read_ms, heard_ms = excluded.heard_ms,
                     counted = case when reading.counted = 1 then 1 else excluded.counted end
                 """);
         }
@@ -90,7 +91,11 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
 
     public async Task<Refusal?> Clear()
     {
-        var refusal = await commands.Run(new Changes().May($"update reading set item = null where member = {Id}"), Id);
+        // An item counts once a day, so rows that can still grow have to recognise theirs until the day is over.
+        var open = calendar.DateOf(clock.GetUtcNow() - ReadingBook.Open);
+        var refusal = await commands.Run(new Changes().May($"""
+            update reading set cleared_item = case when day >= {open} then coalesce(item, cleared_item) end, item = null where member = {Id}
+            """).May(LessonShares.ForgetPlayed(Id)), Id);
         if (refusal is null)
         {
             await OnActivateAsync(CancellationToken.None);

@@ -1,7 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using Grains.Study;
+using Microsoft.Extensions.DependencyInjection;
 using Web.Media;
+using Web.Study;
+using Web.Tests.Matrix;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
@@ -91,6 +95,33 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
         static async Task<string> UploadAsync(HubCaller caller, string gathering) =>
             (await caller.SendAsync(Clips.Upload(gathering, "voice", Clips.Bytes(ClipFormat.WebM, 100), 5)))
                 .Expect(HttpStatusCode.Created).Json.GetProperty("media").GetString()!;
+    }
+
+    [Fact]
+    public async Task A_lesson_is_served_in_ranges_counts_as_listening_and_is_gone_once_withdrawn()
+    {
+        var id = await LessonScene.SendAsync(hub);
+        using var listener = await hub.CallAsync(Tenant.Officer);
+        var range = new HttpRequestMessage(HttpMethod.Get, $"/api/lessons/{id}/recording") { Headers = { Range = new RangeHeaderValue(4, 7) } };
+        var part = (await listener.SendAsync(range)).Expect(HttpStatusCode.PartialContent);
+        Assert.Equal(("ftyp", "video/mp4"), (part.Text, part.ContentHeaders.ContentType!.MediaType));
+
+        using var socket = await HubSocket.OpenAsync(hub.Origin, listener.Token, hub.Origin);
+        for (var beat = 0; beat <= 10; beat++)
+        {
+            hub.Clock.Advance(TimeSpan.FromSeconds(15));
+            await socket.InvokeAsync("Reading", $"\"{id}\"", "true");
+        }
+
+        Assert.True((await listener.GetAsync($"/api/lessons/{id}")).Json.GetProperty("played").GetBoolean());
+        await hub.Services.GetRequiredService<ReadingReports>().Report(all: true);
+        // Queues behind a report that the hub's own timer may have under way.
+        await hub.GrainFactory.GetGrain<IReadingGrain>(Tenant.Officer.Id).Add([]);
+        var lines = (await listener.GetAsync("/api/me/reading")).Json.GetProperty("lines").EnumerateArray();
+        Assert.InRange(lines.Where(static line => line.GetProperty("title").GetString() == "交接班").Sum(static line => line.GetProperty("heard").GetInt32()), 135, 165);
+
+        (await listener.PostAsync($"/api/lessons/{id}/withdraw", """{"requestId":"r-1","why":"有误"}""")).Expect(HttpStatusCode.NoContent);
+        (await listener.GetAsync($"/api/lessons/{id}/recording")).Expect(HttpStatusCode.NotFound);
     }
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class MonthTests(HubServer hub) : IClassFixture<HubServer>
         var line = (await member.GetAsync("/api/me/month")).Expect(HttpStatusCode.OK).Json;
         var month = line.GetProperty("month").GetString();
         Assert.Equal(
-            ["days", "columns", "items", "reflections", "articles", "spoke", "expected", "attended"],
+            ["days", "columns", "items", "reflections", "articles", "lessons", "suggestions", "spoke", "expected", "attended"],
             line.GetProperty("figures").EnumerateArray().Select(static it => it.GetProperty("figure").GetString()));
         (await member.GetAsync("/api/me/month?month=2020-01")).Expect(HttpStatusCode.BadRequest);
         var id = (await member.PostAsync("/api/me/corrections", $$"""{"requestId":"r-dispute","field":"figure","about":"{{month}}/days"}"""))

@@ -15,7 +15,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Live;
 
 /// <summary>The chat of a branch or group: a room that never closes, for those alone who take part.</summary>
-public sealed class ChatTests : IClassFixture<HubServer>
+public sealed partial class ChatTests : IClassFixture<HubServer>
 {
     private static readonly string Branch = Chat.IdOf(Tenant.Branch);
     private readonly HubServer _hub;

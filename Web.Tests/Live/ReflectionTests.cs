@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Media;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;
@@ -49,7 +48,7 @@ public sealed class ReflectionTests(HubServer hub) : IClassFixture<HubServer>
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var socket = await OpenAsync(hub.Origin, Tenant.Member);
         using var desk = await OpenAsync(hub.Origin, Tenant.Officer);
-        (await stranger.SendAsync(Clips.Upload(item, "voice", Clips.Bytes(ClipFormat.WebM, 900), 15))).Expect(HttpStatusCode.NotFound);
+        (await stranger.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(15), 15))).Expect(HttpStatusCode.NotFound);
 
         var (first, path) = await SpeakAsync("c-1", 15, "point");
         (await reader.GetAsync(path)).Expect(HttpStatusCode.OK);
@@ -64,7 +63,7 @@ public sealed class ReflectionTests(HubServer hub) : IClassFixture<HubServer>
 
         async Task<(long Seq, string Path)> SpeakAsync(string id, int seconds, string worth)
         {
-            var clip = (await member.SendAsync(Clips.Upload(item, "voice", Clips.Bytes(ClipFormat.WebM, 900), seconds))).Expect(HttpStatusCode.Created).Json;
+            var clip = (await member.SendAsync(Clips.Upload(item, "voice", SampleRecordings.Mp3(seconds), seconds: 60))).Expect(HttpStatusCode.Created).Json;
             var answer = await socket.InvokeAsync("Post", $"\"{item}\"", $$"""{"clientId":"{{id}}","clip":{{clip.GetRawText()}}}""");
             Assert.Equal(worth, answer.GetProperty("worth").GetString());
             return (answer.GetProperty("seq").GetInt64(), $"/api/media/{clip.GetProperty("media").GetString()}");

@@ -21,6 +21,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
     public string Transfer { get; init; } = "t-none";
+    public LessonScene Lessons { get; init; } = new();
     public string Card { get; init; } = "c-none";
     public string Declaration { get; init; } = "d-none";
     public string Correction { get; init; } = "k-none";
@@ -101,6 +102,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Virtual = founded ? await hub.FoundAsync() : "v-none",
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
+            Lessons = await LessonScene.SetAsync(hub, Speaks),
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",
             Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line")) : "k-none",

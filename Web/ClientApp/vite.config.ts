@@ -71,7 +71,10 @@ export default defineConfig({
         // Few chunks for what every member needs: small ones cost a round trip each and compress badly.
         codeSplitting: {
           groups: [
-            { name: 'vendor', test: /node_modules\/(?!echarts|zrender|tslib|qrcode-generator)/ },
+            {
+              name: 'vendor',
+              test: /node_modules\/(?!echarts|zrender|tslib|qrcode-generator|idb-keyval|fft\.js|mp4-muxer)/,
+            },
             { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
           ],
         },

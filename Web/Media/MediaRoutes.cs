@@ -2,6 +2,7 @@ using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Media;
 using Grains.Rules;
+using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -62,12 +63,25 @@ public sealed class MediaRoutes : IRoutes
             return Answers.Refused(full);
         }
 
-        await using var upload = new PictureUpload(spools, clips: gathering is { Length: > 0 }, chat);
+        await using var upload = new PictureUpload(spools, clips: gathering is { Length: > 0 }, chat, portable: chat || StudyRules.IsItem(gathering));
         if (await upload.ReadAsync(context.Request, cancellation) is { } wrong)
         {
             return Answers.Refused(wrong);
         }
 
+        try
+        {
+            return await Store(upload, media, member, gathering, consultation, transfer, cancellation);
+        }
+        catch (MediaTooLargeException) when (chat)
+        {
+            return Answers.Refused(Rulebook.ChatFull);
+        }
+    }
+
+    private static async Task<IResult> Store(
+        PictureUpload upload, MediaStore media, string member, string? gathering, string? consultation, string? transfer, CancellationToken cancellation)
+    {
         if (upload.File is { } file)
         {
             var kept = await media.SaveAsync(
@@ -110,13 +124,12 @@ public sealed class MediaRoutes : IRoutes
     }
 
     private static async Task<IResult> Serve(
-        string id, bool thumb, HttpContext context, PictureGate gate, MediaStore media, CancellationToken cancellation)
-    {
-        if (await gate.FindAsync(id, thumb, context.User.Member(), cancellation) is not { } row)
-        {
-            return Answers.Refused(Rulebook.NotFound);
-        }
+        string id, bool thumb, HttpContext context, PictureGate gate, MediaStore media, CancellationToken cancellation) =>
+        await gate.FindAsync(id, thumb, context.User.Member(), cancellation) is { } row ? await Serve(row, context, media, cancellation) : Answers.Refused(Rulebook.NotFound);
 
+    /// <summary>Sends an upload that the caller is known to be allowed to see.</summary>
+    internal static async Task<IResult> Serve(MediaRow row, HttpContext context, MediaStore media, CancellationToken cancellation)
+    {
         var headers = context.Response.Headers;
         var tag = $"\"{row.Sha256}\"";
         headers.ContentSecurityPolicy = SecurityHeaders.Sandbox;

@@ -14,7 +14,8 @@ namespace Web.Media;
 /// Takes a picture, a recording where <paramref name="clips"/> may be sent, or a file in a <paramref name="chat"/> out of a multipart body, part by part into spool files, each bounded and known by its own bytes. The
 /// names and types that the sender claims are not read at all, but for what a file is called.
 /// </summary>
-public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncDisposable
+/// <param name="portable">Only recordings that play on every phone are accepted.</param>
+public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool portable) : IAsyncDisposable
 {
     public const long PictureMost = 10 * 1024 * 1024;
     public const long ThumbMost = 200 * 1024;
@@ -40,8 +41,8 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 
     public string FileName { get; private set; } = "";
 
-    /// <summary>Length of the recording as its recorder told it.</summary>
-    public int Seconds { get; private set; }
+    /// <summary>Length of the recording as measured; in a format that cannot be measured, as its sender says.</summary>
+    public int Seconds { get => Clip?.Recording?.Seconds ?? field; private set; }
 
     /// <summary>Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.</summary>
     /// <exception cref="InvalidDataException">The multipart frame is broken.</exception>
@@ -100,7 +101,9 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
                 ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
                 (Clip, wrong) = await SpooledClip.TakeAsync(
                     spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : chat ? SpooledClip.ChatVideoMost : SpooledClip.VideoMost, cancellation);
-                return wrong == Rulebook.ClipSize ? TooLong : wrong;
+                return wrong == Rulebook.ClipSize ? TooLong
+                    : portable && Clip?.Recording?.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
+                    : wrong;
             case "file" when chat && File is null:
                 FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
                 File = spools.Create();

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Grains.Media;
 using Grains.Rules;
 using Storage;
 
@@ -17,11 +18,14 @@ public sealed class SpooledClip : IAsyncDisposable
 
     private readonly FileStream _file;
 
-    private SpooledClip(FileStream file, ClipFormat format) => (_file, Format) = (file, format);
+    private SpooledClip(FileStream file, ClipFormat? format, Recording? recording) => (_file, Format, Recording) = (file, format, recording);
 
-    public ClipFormat Format { get; }
+    public ClipFormat? Format { get; }
 
-    public string ContentType(ClipKind kind) => $"{(kind == ClipKind.Voice ? "audio" : "video")}/{Format switch
+    /// <summary>Null unless it plays on every phone.</summary>
+    public Recording? Recording { get; }
+
+    public string ContentType(ClipKind kind) => Recording?.ContentType ?? $"{(kind == ClipKind.Voice ? "audio" : "video")}/{Format switch
     {
         ClipFormat.WebM => "webm",
         ClipFormat.Ogg => "ogg",
@@ -50,9 +54,10 @@ public sealed class SpooledClip : IAsyncDisposable
             file.Position = 0;
             var start = new byte[Math.Min(ClipHeader.Enough, file.Length)];
             await file.ReadExactlyAsync(start, cancellation);
-            if (ClipHeader.Read(start) is { } format)
+            var (format, recording) = (ClipHeader.Read(start), Recording.Probe(file));
+            if (format is not null || recording is not null)
             {
-                return (new SpooledClip(file, format), null);
+                return (new SpooledClip(file, format, recording), null);
             }
 
             await file.DisposeAsync();

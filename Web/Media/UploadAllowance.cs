@@ -26,9 +26,9 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
 
     private readonly Dictionary<string, (int Count, long Bytes)> _running = new(StringComparer.Ordinal);
 
-    /// <param name="chat">It goes into a chat, which has a limit of its own.</param>
+    /// <param name="ownLimit">It is for a chat or a lesson, which have limits of their own.</param>
     /// <summary>To be disposed of when the upload of <paramref name="bytes"/> is over, also where it is refused.</summary>
-    public async Task<Turn> AskAsync(string member, long bytes, bool chat, CancellationToken cancellation)
+    public async Task<Turn> AskAsync(string member, long bytes, bool ownLimit, CancellationToken cancellation)
     {
         if (spool.Free() < options.Value.FreeMegabytes * Megabyte)
         {
@@ -43,7 +43,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
         try
         {
             var most = options.Value.DayMegabytes * Megabyte;
-            var full = most > 0 && !chat && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
+            var full = most > 0 && !ownLimit && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
             return new Turn(full ? Rulebook.MediaDay : null, () => End(member, bytes));
         }
         catch

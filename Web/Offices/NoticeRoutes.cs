@@ -1,6 +1,8 @@
 using Grains.Inbox;
+using Grains.Lessons;
 using Grains.Offices;
 using Grains.Rules;
+using Grains.Suggestions;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -17,12 +19,21 @@ public sealed class NoticeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/me/notices", Read);
 
-    private static async Task<Answer<NoticesView>> Read(Acting by, NoticeQueries notices, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Answer<NoticesView>> Read(
+        Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
         NoticeView[] views =
         [
             .. (await notices.Hidden(member, since, cancellation)).Select(Of),
+            .. (await lessons.WonBy(member, since, cancellation)).DistinctBy(static it => it.Lesson).Select(static it =>
+                new NoticeView(NoticeKind.BestLesson, it.Lesson, it.Node, it.NodeName, it.At) { Title = it.Title }),
+            .. (await lessons.WithdrawnFrom(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.LessonWithdrawn, it.Id, "", "", it.WithdrawnAt!.Value) { Title = it.Title }),
+            .. (await suggestions.OfOwner(by, cancellation)).Where(static it => it.State == SuggestionState.Open).Select(static it =>
+                new NoticeView(NoticeKind.Suggestion, it.Id, "", "", it.At) { Name = it.AuthorName }),
+            .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
+                new NoticeView(NoticeKind.SuggestionAnswered, it.Id, "", "", it.AnsweredAt!.Value) { Name = it.OwnerName }),
             .. (await notices.Terms(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await notices.Codes(member, since, cancellation)).Select(static it =>
@@ -70,6 +81,7 @@ public enum NoticeKind
     /// <summary>Somebody answered the member in a chat or gathering.</summary>
     Answer,
     Mention,
+    BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered,
     /// <summary>A notice was put on top of a chat.</summary>
     Announcement,
     /// <summary>A gathering opens soon.</summary>

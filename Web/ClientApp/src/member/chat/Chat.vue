@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onUnmounted, ref, shallowRef, watch } from 'vue'
+import SharedLessons from '@/member/lessons/SharedLessons.vue'
 import Composer from '@/member/room/Composer.vue'
 import Conversation from '@/member/room/Conversation.vue'
 import RulesGate from '@/member/room/RulesGate.vue'
@@ -86,6 +87,7 @@ onUnmounted(shown)
     <template v-else>
       <FlagsLine v-if="officer" :room="room" />
       <Notices :room="room" @react="react" />
+      <SharedLessons :chat="id" />
       <Conversation
         v-model:reply-to="replyTo"
         :room="room"

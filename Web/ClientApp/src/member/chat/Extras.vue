@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { secondsOf } from '@/member/recording/recorder'
 import { uploadClip, uploadFile } from '@/shared/api/media'
 import { refusalOf } from '@/shared/api/refusal'
 import { LIMITS, type Refusal } from '@/shared/api/wire'
@@ -21,18 +22,6 @@ const refusal = ref<Refusal>()
 const endOf = (date: string) => fromField(`${date}T00:00`) + 86_400_000 - 60_000
 const dateOf = (at: number) => toField(at).slice(0, 10)
 
-/** Seconds of a video that plays here; undefined: it is sent as a file. */
-function secondsOf(file: File): Promise<number | undefined> {
-  const url = URL.createObjectURL(file)
-  const video = document.createElement('video')
-  return new Promise<number | undefined>((done) => {
-    video.onloadedmetadata = () => done(Math.ceil(video.duration))
-    video.onerror = () => done(undefined)
-    video.preload = 'metadata'
-    video.src = url
-  }).finally(() => URL.revokeObjectURL(url))
-}
-
 async function chosen(event: Event) {
   const input = event.target as HTMLInputElement
   const file = input.files?.[0]
@@ -48,8 +37,13 @@ async function chosen(event: Event) {
   const told = (share: number) => (progress.value = share)
   progress.value = 0
   try {
-    if (plays)
-      live.send(props.chat, { text: '', clip: await uploadClip(props.chat, 'video', file, seconds, told) })
+    const clip =
+      plays &&
+      (await uploadClip(props.chat, 'video', file, seconds, told).catch((error) => {
+        // A video that would not play on every phone can still be sent as a file.
+        if (refusalOf(error).rule !== 'media.recording-type' || file.size > LIMITS.fileBytes) throw error
+      }))
+    if (clip) live.send(props.chat, { text: '', clip })
     else live.send(props.chat, { text: '', file: await uploadFile(props.chat, file, told) })
   } catch (error) {
     refusal.value = refusalOf(error)

@@ -6,6 +6,6 @@ export default [
     name: 'chat',
     component: () => import('./Chat.vue'),
     props: true,
-    meta: { full: true },
+    meta: { full: true, words: ['lessons', 'suggestions'] },
   },
 ] satisfies RouteRecordRaw[]

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { fileCorrection, readCorrections, type Correction } from '@/member/data/api'
+import LessonsCard from '@/member/lessons/LessonsCard.vue'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
@@ -125,6 +126,7 @@ const state = computed(() => {
                       :to="talkPath(event.item ?? event.gathering!)"
                       >{{ event.title }}</RouterLink
                     >
+                    <span v-else-if="event.title">{{ event.title }}</span>
                     <span v-else-if="event.column">{{ t(`study.columns.${event.column}`) }}</span>
                   </li>
                 </ul>
@@ -154,6 +156,7 @@ const state = computed(() => {
           </ul>
         </template>
       </section>
+      <LessonsCard v-if="line" own />
     </div>
     <div v-if="line?.figures.length" class="stack">
       <section class="card stack">

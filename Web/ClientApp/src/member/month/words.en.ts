@@ -13,6 +13,8 @@ export default {
     items: 'Items opened',
     reflections: 'Reflections',
     articles: 'Articles published',
+    lessons: 'Lessons',
+    suggestions: 'Suggestions',
     spoke: 'Gatherings in which you spoke',
     expected: 'Sessions you were expected at',
     attended: 'Sessions attended',

@@ -12,6 +12,8 @@ export default {
     items: '打开的内容',
     reflections: '心得',
     articles: '发表的文章',
+    lessons: '微党课',
+    suggestions: '建议',
     spoke: '发过言的活动',
     expected: '应到的活动',
     attended: '实到的活动',

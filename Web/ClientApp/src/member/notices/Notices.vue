@@ -35,6 +35,15 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
   late: (it) => `/ask/${it.id}`,
   transfer: (it) => `/transfer/${it.id}`,
 }
+/** The same for lines that are marked as read together, not place by place. */
+const links: typeof paths = {
+  ...paths,
+  hidden: (it) => talkPath(placeOf(it)),
+  bestLesson: (it) => talkPath(it.id),
+  lessonWithdrawn: (it) => talkPath(it.id),
+  suggestion: () => '/me/suggestions',
+  suggestionAnswered: () => '/me/suggestions',
+}
 /** Read here, they are read on every device, and no phone rings for them. Nobody reads a hidden page, and what comes later is not read. */
 async function tell() {
   if (document.visibilityState === 'hidden') return
@@ -50,7 +59,7 @@ const look = () => void tell().catch(() => undefined)
 onMounted(load)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-useNotice(['me', 'moderation', 'answered'], () => void load())
+useNotice(['me', 'moderation', 'answered', 'lesson', 'suggestion'], () => void load())
 
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
@@ -72,12 +81,7 @@ function lineOf(it: NoticeLine): string {
     <h2 :class="{ 'sr-only': bare }">{{ t('notices.title') }}</h2>
     <ul class="list">
       <li v-for="it in all" :key="`${it.kind}-${it.id}`" :data-testid="`notice-${it.kind}`">
-        <RouterLink
-          v-if="it.kind === 'hidden' || paths[it.kind]"
-          class="link"
-          :to="paths[it.kind]?.(it) ?? talkPath(placeOf(it))"
-          >{{ lineOf(it) }}</RouterLink
-        >
+        <RouterLink v-if="links[it.kind]" class="link" :to="links[it.kind]!(it)">{{ lineOf(it) }}</RouterLink>
         <p v-else>{{ lineOf(it) }}</p>
         <p class="small quiet">
           <span v-if="it.new" class="tag ink" data-testid="notice-new">{{ t('notices.new') }}</span>

@@ -7,6 +7,7 @@ const words: typeof zh = {
   total: 'Total',
   rules: 'What is left today',
   capLeft: '{n} left',
+  perWeek: 'Up to {n} a week',
   capDone: 'Limit reached for today',
   noCap: 'no daily limit',
   perGathering: 'up to {n} a gathering',

@@ -5,6 +5,7 @@ export default {
   total: '累计',
   rules: '今天还能得多少',
   capLeft: '还可得 {n} 分',
+  perWeek: '每周最多 {n} 分',
   capDone: '今天已满',
   noCap: '每天不限',
   perGathering: '每次闪聚最多 {n} 次',

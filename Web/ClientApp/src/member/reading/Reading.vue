@@ -11,6 +11,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { talkPath } from '@/shared/live/ids'
 
 /** How long the reader read and listened: for their eyes alone, and theirs to clear. */
 const GOALS = [0, 15, 30, 60]
@@ -70,7 +71,7 @@ async function clear() {
         <ul class="list">
           <li v-for="(it, at) in view.lines" :key="at" class="row" data-testid="reading-line">
             <span class="what">
-              <RouterLink v-if="it.item && it.title" class="link" :to="`/study/${it.item}`">{{
+              <RouterLink v-if="it.item && it.title" class="link" :to="talkPath(it.item)">{{
                 it.title
               }}</RouterLink>
               <template v-else>{{ t('reading.cleared') }}</template>

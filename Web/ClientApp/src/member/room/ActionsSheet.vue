@@ -17,6 +17,8 @@ const emit = defineEmits<{ close: []; reply: [] }>()
 const refusal = ref<Refusal>()
 const EditSheet = defineAsyncComponent(() => import('./EditSheet.vue'))
 const VersionsSheet = defineAsyncComponent(() => import('./VersionsSheet.vue'))
+const SuggestSheet = defineAsyncComponent(() => import('@/member/suggestions/SuggestSheet.vue'))
+const suggesting = ref(false)
 const hiding = ref(false)
 const muting = ref(false)
 const flagging = ref(false)
@@ -70,6 +72,7 @@ async function attempt(work: () => Promise<unknown>) {
     @close="emit('close')"
   />
   <EditSheet v-else-if="editing" :room="room" :message="message" @close="emit('close')" />
+  <SuggestSheet v-else-if="suggesting" :chat="room.id" :seq="message.seq" @close="emit('close')" />
   <VersionsSheet v-else-if="looking" :gathering="room.id" :seq="message.seq" @close="emit('close')" />
   <Sheet v-else :title="$t('room.actions')" @close="emit('close')">
     <p class="said quiet">
@@ -135,6 +138,15 @@ async function attempt(work: () => Promise<unknown>) {
       @click="looking = true"
     >
       {{ $t('room.versions') }}
+    </button>
+    <button
+      v-if="own && isChat(room.id)"
+      type="button"
+      class="button wide"
+      data-testid="action-suggest"
+      @click="suggesting = true"
+    >
+      {{ $t('room.suggest') }}
     </button>
     <template v-if="officer">
       <button type="button" class="button wide" data-testid="action-hide" @click="hiding = true">

@@ -29,7 +29,7 @@ const live = useLive()
 const RecordSheet = defineAsyncComponent(() => import('./RecordSheet.vue'))
 const recording = ref(false)
 // A browser that cannot record shows no button; a consultation takes pictures only.
-const recordable = !isConsultation(props.gathering) && (canRecord('voice') || canRecord('video'))
+const recordable = !isConsultation(props.gathering) && canRecord()
 const text = ref('')
 useDraft(props.gathering, text)
 const field = ref<HTMLTextAreaElement>()

@@ -1,61 +1,32 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
+import { recordsPortably } from '@/member/recording/recorder'
+import { useRecorder } from '@/member/recording/useRecorder'
 import { uploadClip } from '@/shared/api/media'
 import { refusalOf } from '@/shared/api/refusal'
 import { LIMITS, type Clip, type Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { canRecord, clipMost, record, type Recording } from './recorder'
+import { isChat } from '@/shared/live/ids'
 
 /** Records, plays back, sends. Closing it lets go of microphone and camera whatever it was doing. */
 const props = defineProps<{ gathering: string; voice?: boolean }>()
 const emit = defineEmits<{ close: []; done: [clip: Clip] }>()
 const { t } = useFormat()
-const KINDS = (props.voice ? (['voice'] as const) : (['voice', 'video'] as const)).filter(canRecord)
-const kind = ref<Clip['kind']>('voice')
-const running = shallowRef<Recording>()
-const made = shallowRef<{ blob: Blob; seconds: number; url: string }>()
-const seconds = ref(0)
+const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(LIMITS.clipSeconds)
+const chat = isChat(props.gathering)
+/** A chat takes only videos that play on every phone. If this browser cannot record them, the phone's camera can. */
+const needsCamera = chat && !recordsPortably('video')
+const KINDS = props.voice || needsCamera ? (['voice'] as const) : (['voice', 'video'] as const)
 const progress = ref<number>()
-const fault = ref<string>()
 const refusal = ref<Refusal>()
-const view = ref<HTMLVideoElement>()
-const tooBig = computed(() => !!made.value && made.value.blob.size > clipMost(kind.value))
-let timer: ReturnType<typeof setInterval> | undefined
-let gone = false
-
-watch(view, (it) => {
-  if (it && running.value) it.srcObject = running.value.stream
-})
-
-function drop() {
-  clearInterval(timer)
-  running.value?.cancel()
-  running.value = undefined
-  if (made.value) URL.revokeObjectURL(made.value.url)
-  made.value = fault.value = refusal.value = progress.value = undefined
-}
-
-async function start(next: Clip['kind']) {
-  drop()
-  kind.value = next
-  seconds.value = 0
-  try {
-    const recording = await record(next)
-    if (gone) return recording.cancel()
-    running.value = recording
-    timer = setInterval(() => seconds.value++, 1_000)
-    const result = await recording.done
-    clearInterval(timer)
-    if (running.value !== recording) return
-    running.value = undefined
-    made.value = { ...result, url: URL.createObjectURL(result.blob) }
-  } catch {
-    drop()
-    fault.value = 'room.recordDenied'
-  }
-}
+const camera = ref<HTMLInputElement>()
+const videoBytes = chat ? LIMITS.chatVideoBytes : LIMITS.videoBytes
+const tooBig = computed(
+  () => !!made.value && made.value.blob.size > (kind.value === 'voice' ? LIMITS.voiceBytes : videoBytes),
+)
+watch(made, () => (refusal.value = progress.value = undefined))
 
 async function send() {
   const clip = made.value
@@ -69,7 +40,7 @@ async function send() {
         props.gathering,
         kind.value,
         clip.blob,
-        clip.seconds,
+        seconds.value,
         (share) => (progress.value = share),
       ),
     )
@@ -78,17 +49,20 @@ async function send() {
     progress.value = undefined
   }
 }
-onUnmounted(() => {
-  gone = true
-  drop()
-})
 </script>
 
 <template>
   <Sheet :title="t('room.record')" @close="emit('close')">
     <p class="small quiet">{{ t('room.recordHint', { n: LIMITS.clipSeconds }) }}</p>
     <template v-if="running">
-      <video v-if="kind === 'video'" ref="view" muted autoplay playsinline :aria-label="t('room.video')" />
+      <video
+        v-if="kind === 'video'"
+        :srcObject.prop="running.stream"
+        muted
+        autoplay
+        playsinline
+        :aria-label="t('room.video')"
+      />
       <p class="figure" role="timer" data-testid="record-time" :data-seconds="seconds">
         {{ t('room.recording', { n: seconds }) }}
       </p>
@@ -113,7 +87,13 @@ onUnmounted(() => {
       >
         {{ t('room.recordSend') }}
       </button>
-      <button type="button" class="button wide" @click="start(kind)">{{ t('room.recordAgain') }}</button>
+      <button
+        type="button"
+        class="button wide"
+        @click="needsCamera && kind === 'video' ? drop() : start(kind)"
+      >
+        {{ t('room.recordAgain') }}
+      </button>
     </template>
     <template v-else>
       <p v-if="fault" class="small" role="alert">{{ t(fault) }}</p>
@@ -127,6 +107,17 @@ onUnmounted(() => {
       >
         {{ t(it === 'voice' ? 'room.recordVoice' : 'room.recordVideo') }}
       </button>
+      <template v-if="needsCamera">
+        <button type="button" class="button wide" @click="camera?.click()">{{ t('room.camera') }}</button>
+        <input
+          ref="camera"
+          type="file"
+          hidden
+          accept="video/*"
+          capture="user"
+          @change="camera?.files?.[0] && take(camera.files[0])"
+        />
+      </template>
     </template>
     <button type="button" class="button wide" @click="emit('close')">{{ t('act.cancel') }}</button>
   </Sheet>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef } from 'vue'
+import VoiceOffer from '@/member/lessons/VoiceOffer.vue'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { StudyPage } from '@/shared/api/schema'
@@ -123,6 +124,7 @@ function resize() {
           <dt>{{ t('study.editor') }}</dt>
           <dd>{{ page.text.editor }}</dd>
         </dl>
+        <VoiceOffer :item="id" />
         <Offer :item="page.item" />
       </article>
       <Reflections v-if="page?.text && !refusal" :id="id" :column="page.item.column" :at="at" />

@@ -59,7 +59,7 @@ function recorded(made: Clip) {
         {{ t('study.thread.send') }}
       </button>
       <button
-        v-if="canRecord('voice')"
+        v-if="canRecord()"
         type="button"
         class="button slim bare"
         :aria-busy="speak.busy.value"

@@ -9,6 +9,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
+import LessonsCard from '@/member/lessons/LessonsCard.vue'
 import SearchLink from '@/member/search/SearchLink.vue'
 import ColumnRow from './ColumnRow.vue'
 import { COLUMNS, isRead } from './columns'
@@ -109,6 +110,7 @@ const span = computed(() =>
         }}</RouterLink>
         <RouterLink class="link" to="/study/choices">{{ t('study.choices') }}</RouterLink>
       </nav>
+      <LessonsCard v-if="week" />
     </div>
   </div>
 </template>

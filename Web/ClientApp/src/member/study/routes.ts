@@ -1,7 +1,7 @@
 import type { RouteRecordRaw } from 'vue-router'
 
 export default [
-  { path: '/study', name: 'study', component: () => import('./Study.vue') },
+  { path: '/study', name: 'study', component: () => import('./Study.vue'), meta: { words: ['lessons'] } },
   { path: '/study/quiz', name: 'study-quiz', component: () => import('./QuizPage.vue') },
   { path: '/study/articles', name: 'study-articles', component: () => import('./Articles.vue') },
   {
@@ -11,5 +11,11 @@ export default [
     meta: { link: { order: 20, zh: '学习主题和关注', en: 'Study topics and follows' } },
   },
   { path: '/study/studios/:id', name: 'study-studio', component: () => import('./Studio.vue'), props: true },
-  { path: '/study/:id/:at?', name: 'study-item', component: () => import('./Item.vue'), props: true },
+  {
+    path: '/study/:id/:at?',
+    name: 'study-item',
+    component: () => import('./Item.vue'),
+    props: true,
+    meta: { words: ['lessons'] },
+  },
 ] satisfies RouteRecordRaw[]

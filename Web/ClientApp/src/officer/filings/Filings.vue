@@ -15,6 +15,8 @@ const FIGURES: readonly MonthFigure[] = [
   'items',
   'reflections',
   'articles',
+  'lessons',
+  'suggestions',
   'spoke',
   'expected',
   'attended',
@@ -39,7 +41,13 @@ onMounted(load)
     <div class="stack">
       <h1>{{ t('filings.title') }}</h1>
       <p class="quiet">{{ t('filings.lead') }}</p>
-      <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
+      <StateBlock
+        v-if="refusal"
+        class="card"
+        :refusal="refusal"
+        :retry="refusal.rule !== 'data.filings'"
+        @retry="load"
+      />
       <Loading v-else-if="!page" :rows="6" />
       <StateBlock v-else-if="!page.months.length" class="card" :text="t('filings.none')" />
       <section

@@ -10,7 +10,9 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   correction: '/org/corrections',
   declaration: '/org/declarations',
   development: '/org/development',
+  lesson: '/org/lessons',
   study: '/org/study',
+  suggestion: '/me/suggestions',
   term: '/org/offices',
   transfer: '/org/transfers',
 }
@@ -19,6 +21,7 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   census: (id) => `/census/${id}`,
   consultation: (id) => `/desk/${id}`,
   flags: (id) => (isStudy(id) ? talkPath(id) : `/console/${id}?tab=order`),
+  lesson: talkPath,
   minutes: (id) => `/minutes/${id}`,
   study: (id) => `/org/study/${id}`,
   term: (id) => `/org/offices?node=${id}`,

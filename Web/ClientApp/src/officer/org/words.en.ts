@@ -22,6 +22,18 @@ const words: typeof zh = {
     act: 'See progress',
     line: '',
   },
+  lesson: {
+    one: 'The lesson “{title}” needs your review',
+    many: '{n} lessons need your review',
+    act: 'Review',
+    line: '',
+  },
+  suggestion: {
+    one: 'A suggestion from {title} needs your answer',
+    many: '{n} suggestions need your answer',
+    act: 'Answer',
+    line: '',
+  },
   chat: {
     one: 'A message in the chat of {title} waits for you',
     many: '{n} messages in chats wait for you',

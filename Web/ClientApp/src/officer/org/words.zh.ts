@@ -15,6 +15,8 @@ export default {
     line: '你同意后，对方就能在当地参加组织生活',
   },
   census: { one: '“{title}”正在摸排', many: '{n} 次摸排正在进行', act: '看进度', line: '' },
+  lesson: { one: '微党课“{title}”等你审核', many: '{n} 节微党课等你审核', act: '去审核', line: '' },
+  suggestion: { one: '{title}的建议等你办理', many: '{n} 条建议等你办理', act: '去答复', line: '' },
   chat: {
     one: '{title}的群聊有一条消息等你处理',
     many: '群聊中有 {n} 条消息等你处理',

@@ -15,9 +15,11 @@ const KINDS = [
   'correction',
   'declarations',
   'development',
+  'lesson',
   'moderation',
   'offices',
   'study',
+  'suggestion',
   'transfer',
 ]
 

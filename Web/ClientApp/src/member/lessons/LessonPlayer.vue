@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { onUnmounted, ref } from 'vue'
+import { link } from '@/shared/api/http'
+import type { Lesson } from '@/shared/api/schema'
+import { useLive } from '@/shared/stores/live'
+
+/** Plays a lesson and sends heartbeats while it does. The hub works out the time by its own clock. */
+const props = defineProps<{ lesson: Lesson }>()
+/** Lets the page check for a withdrawal: the browser may have the whole file already. */
+const emit = defineEmits<{ play: [] }>()
+const EVERY_MS = 15_000
+const live = useLive()
+const failed = ref(false)
+let timer: ReturnType<typeof setInterval> | undefined
+
+/** `heard` is about the time since the last beat. */
+const beat = (heard: boolean) =>
+  void live.connection.invoke('Reading', props.lesson.id, heard).catch(() => undefined)
+
+function started() {
+  failed.value = false
+  if (timer) return
+  beat(false)
+  timer = setInterval(() => beat(true), EVERY_MS)
+}
+function stopped() {
+  if (timer) beat(true)
+  clearInterval(timer)
+  timer = undefined
+}
+onUnmounted(stopped)
+</script>
+
+<template>
+  <component
+    :is="lesson.video ? 'video' : 'audio'"
+    controls
+    playsinline
+    preload="metadata"
+    :src="link('/api/lessons/{id}/recording', { id: lesson.id })"
+    :aria-label="lesson.title"
+    data-testid="lesson-player"
+    @play="emit('play')"
+    @playing="started"
+    @pause="stopped"
+    @waiting="stopped"
+    @error="(stopped(), (failed = true))"
+  />
+  <p v-if="failed" class="small fault" role="alert">{{ $t('lessons.playFailed') }}</p>
+</template>
+
+<style scoped src="./player.css"></style>

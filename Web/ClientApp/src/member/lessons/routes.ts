@@ -1,0 +1,7 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  { path: '/study/lessons', component: () => import('./Lessons.vue') },
+  { path: '/study/lessons/new', component: () => import('./RecordLesson.vue') },
+  { path: '/study/lessons/:id', component: () => import('./LessonPage.vue'), props: true },
+] satisfies RouteRecordRaw[]
