@@ -38,6 +38,7 @@ internal static class DemoChat
         (1472, 2, "提前好，我们少等二十分钟。就怕食堂还没开饭。", 4, 18),
         (1465, 5, "食堂我去问过，五点十分能先出一批盒饭，头天报个数就行。", 6, null),
         (1458, 7, "那从下周一开始试三天，不顺就改回来。", 5, null),
+        (410, 1, "站点门口能不能装一个充电柜？现在都把电池拎到楼上充，不安全。", 7, null),
         (330, 3, "西区电梯今天下午检修，大件先放一楼，别硬扛。", 4, null),
         (318, 9, "我车上有绑带，要的说一声。", 2, null),
         (95, 4, "刚到一批暖贴，在调度台左边抽屉，一人先拿两片。", 5, null),
@@ -47,6 +48,7 @@ internal static class DemoChat
 
     private const int GoodDeed = 11;
     private const int Notice = 14;
+    private const int Suggestion = 22;
 
     public static async Task TalkAsync(HubDatabase database, string node, IReadOnlyList<RosterMember> people, DateTimeOffset now)
     {
@@ -56,7 +58,13 @@ internal static class DemoChat
         {
             Writes = new Changes()
                 .Must($"insert into chat (id, node, epoch, head, fence, founded_at, alive_at) values ({chat}, {node}, 'demo', 0, 0, {from}, {from})")
-                .Must($"insert into chat_notice (chat, seq, until) values ({chat}, {Notice}, {until})").Writes,
+                .Must($"insert into chat_notice (chat, seq, until) values ({chat}, {Notice}, {until})")
+                .Must($"""
+                    insert into suggestion (id, chat, seq, member, text, at, owner, node, state, due_at, answer, answered_at)
+                    select 'j-demo000000000000000000', {chat}, {Suggestion}, {people[1].Id}, {Lines[Suggestion - 1].Text}, {now.AddHours(-6)}, member, node, 'Planned', {now.AddDays(12)},
+                        '物业同意装在东门雨棚下，已经约了电工。', {now.AddHours(-2)}
+                    from office where node = {people[1].Node} and role = 'Secretary' and ended_at is null
+                    """).Writes,
         });
         var (entries, reactions, counters) = (new List<Entry>(), new List<ReactionFact>(), new List<ReactionCount>());
         foreach (var (index, (ago, who, text, likes, to)) in Lines.Index())
