@@ -11,11 +11,13 @@ public enum MatterKind
     Consultation, Correction, Declaration, Development,
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
+    Lesson,
     Minutes,
     /// <summary>A study item to remove from another platform by hand.</summary>
     Platform,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
+    Suggestion,
     Term, Transfer,
 }
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef } from 'vue'
+import VoiceOffer from '@/member/lessons/VoiceOffer.vue'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { StudyPage } from '@/shared/api/schema'
@@ -128,6 +129,7 @@ function resize() {
           <dd>{{ page.text.editor }}</dd>
         </dl>
         <Together :id="id" />
+        <VoiceOffer :item="id" />
         <Offer :item="page.item" />
       </article>
       <Reflections v-if="page?.text && !refusal" :id="id" :column="page.item.column" :at="at" />

@@ -10,6 +10,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
+import LessonsCard from '@/member/lessons/LessonsCard.vue'
 import SearchLink from '@/member/search/SearchLink.vue'
 import ColumnRow from './ColumnRow.vue'
 import { COLUMNS, isRead, publishes } from './columns'
@@ -114,6 +115,7 @@ const span = computed(() =>
           t('study.desk.title')
         }}</RouterLink>
       </nav>
+      <LessonsCard v-if="week" />
     </div>
   </div>
 </template>
