@@ -10,6 +10,7 @@ using Grains.Offices;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Time;
+using Grains.Training;
 using Grains.Transfers;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -30,6 +31,8 @@ public enum CorrectionField
     Relation,
     /// <summary>A figure of the member's month.</summary>
     Figure,
+    /// <summary>The member's 学时 of one kind in one year.</summary>
+    Hours,
 }
 
 /// <summary>What became of a correction. The names are stored; never rename one.</summary>
@@ -44,6 +47,7 @@ public enum CorrectionState
 
 /// <summary>A member asks for a field to be put right.</summary>
 /// <param name="About">Of <see cref="CorrectionField.Figure"/>: the month and the figure, such as <c>2026-10/days</c>. It needs no more than that.
+/// Of <see cref="CorrectionField.Hours"/>: the year and the kind, such as <c>2026/lesson</c>.
 /// Asked again after an answer, or where none came in time, it goes one level up, once.</param>
 public sealed record FileCorrection(string? RequestId, [property: JsonRequired] CorrectionField Field, [Optional] string? Wanted, [Optional] string? Reason, [Optional] string? About);
 
@@ -51,8 +55,8 @@ public sealed record FileCorrection(string? RequestId, [property: JsonRequired] 
 public sealed record WithdrawCorrection(string? RequestId);
 
 /// <summary>An officer applies it or refuses it; a refusal needs its reason in writing, and so does any decision about a figure.</summary>
-/// <param name="Figure">What a disputed figure is to be.</param>
-public sealed record DecideCorrection(string? RequestId, [property: JsonRequired] bool Apply, [Optional] string? Answer, [Optional] int? Figure);
+/// <param name="Figure">What a disputed figure is to be: a whole number, or for hours a multiple of 0.5.</param>
+public sealed record DecideCorrection(string? RequestId, [property: JsonRequired] bool Apply, [Optional] string? Answer, [Optional] double? Figure);
 
 /// <summary>A correction that a member asked for; times are Unix milliseconds.</summary>
 /// <param name="Was">The value on record when it was asked for; empty where there was none.</param>
@@ -81,7 +85,7 @@ public sealed record Correction(
 /// open and the value is the one it was asked against, so of two officers at once one decides.
 /// </summary>
 public sealed class CorrectionService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, MonthLines months, HubCalendar calendar,
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, MonthLines months, Hours hours, HubCalendar calendar,
     IOptions<TransferOptions> holidays) : IFeature, IDueSource, IDesk
 {
     private const int ReasonMost = 500;
@@ -100,7 +104,7 @@ public sealed class CorrectionService(
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<Outcome> File(string member, FileCorrection asked) =>
-        asked.Field == CorrectionField.Figure ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
+        IsFigure(asked.Field) ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
         {
             if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
             {
@@ -139,8 +143,7 @@ public sealed class CorrectionService(
     private Task<Outcome> Dispute(string member, FileCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"file {asked.About}", async now =>
         {
-            if (asked.About?.Split(MonthDispute.Sign) is not [var text, var name] || months.Shown(text) is not { } month
-                || MonthLines.FigureOf(name) is not { } figure)
+            if (await Disputed(member, asked) is not var (about, count, enteredBy))
             {
                 return Rulebook.Invalid;
             }
@@ -150,8 +153,13 @@ public sealed class CorrectionService(
                 return Rulebook.CorrectionReason;
             }
 
-            var about = MonthDispute.Name(month, figure);
-            var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.id", default);
+            var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id", default);
+            if (asked.Field == CorrectionField.Hours && before is [.., var last])
+            {
+                // Hours grow all year. Once the figure has changed, a dispute is a new matter and not an appeal.
+                before = last.State == CorrectionState.Open || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was) ? [last] : [];
+            }
+
             var due = _days.EndOf(now, FigureDays);
             if (before is [{ State: CorrectionState.Open, Level: 0 } late] && late.DueAt <= now.ToUnixTimeMilliseconds())
             {
@@ -169,18 +177,34 @@ public sealed class CorrectionService(
                 return Rulebook.CorrectionFinal;
             }
 
-            if ((await months.Count(member, month))?[(int)figure] is not { } count || await organisation.Actor(member, default) is not { } actor)
+            if (count is null || await organisation.Actor(member, default) is not { } actor)
             {
                 return Rulebook.NotFound;
             }
 
             var id = $"k-{Guid.NewGuid():N}";
-            string[] barred = [.. before.Select(static it => it.Barred), .. await database.Query<string>($"select decided_by from correction where member = {member} and about = {about} and decided_by <> {member}"), .. await months.EnteredBy(member, month, figure)];
+            string[] appealed = [.. before.Select(static it => it.Id)];
+            string[] barred = [.. before.Select(static it => it.Barred), .. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}"), .. enteredBy];
             return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
                 insert into correction (id, member, field, about, level, barred, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count.ToString(CultureInfo.InvariantCulture)}, '', {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
+                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count}, '', {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
                 """);
         });
+
+    /// <summary>The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.</summary>
+    private async Task<(string About, string? Count, IReadOnlyList<string> EnteredBy)?> Disputed(string member, FileCorrection asked)
+    {
+        if (asked.Field == CorrectionField.Hours)
+        {
+            return hours.ParseFigure(asked.About) is var (year, kind)
+                ? ($"{year}/{kind}", (await hours.Figure(member, year, kind)).Hours.ToString(CultureInfo.InvariantCulture), await hours.EnteredBy(member, year, kind))
+                : null;
+        }
+
+        return asked.About?.Split(MonthDispute.Sign) is [var text, var name] && months.Shown(text) is { } month && MonthLines.FigureOf(name) is { } figure
+            ? (MonthDispute.Name(month, figure), (await months.Count(member, month))?[(int)figure]?.ToString(CultureInfo.InvariantCulture), await months.EnteredBy(member, month, figure))
+            : null;
+    }
 
     public Task<Outcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
@@ -202,13 +226,13 @@ public sealed class CorrectionService(
                 return refusal == Rulebook.DataRolls ? Rulebook.NotFound : refusal;
             }
 
-            var isFigure = found.Field == CorrectionField.Figure;
+            var isFigure = IsFigure(found.Field);
             if (!IsReason(asked.Answer, needed: !asked.Apply || isFigure))
             {
                 return Rulebook.CorrectionReason;
             }
 
-            if (isFigure && asked.Apply && asked.Figure is not (>= 0 and <= FigureMost))
+            if (isFigure && asked.Apply && !IsValue(found.Field, asked.Figure))
             {
                 return Rulebook.CorrectionValue;
             }
@@ -304,6 +328,11 @@ public sealed class CorrectionService(
         from correction c join member m on m.id = c.member join node n on n.id = m.node left join member who on who.id = c.decided_by
         {which}
         """;
+
+    private static bool IsFigure(CorrectionField field) => field is CorrectionField.Figure or CorrectionField.Hours;
+
+    private static bool IsValue(CorrectionField field, double? figure) =>
+        figure is >= 0 and <= FigureMost && (field == CorrectionField.Hours ? HourRules.IsWholeOrHalf(figure.Value) : double.IsInteger(figure.Value));
 
     private static bool IsAbove(Correction correction) => correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
 

@@ -61,7 +61,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
 
     /// <summary>What a decision about a disputed figure adds to the facts, and which figures are still in dispute.</summary>
     internal async Task<ILookup<string, MonthDispute>> Disputes(string[] members, CancellationToken cancellation) => (await database.Query<MonthDispute>($"""
-        select member, about, state, was, wanted from correction where member in {members} and about <> '' order by member, filed_at, id
+        select member, about, state, was, wanted from correction where member in {members} and field = {CorrectionField.Figure} order by member, filed_at, id
         """, cancellation)).Where(static it => it.State is CorrectionState.Open or CorrectionState.Applied).ToLookup(static it => it.Member);
 
     /// <summary>What stands behind a figure, the latest first. For the member's own eyes.</summary>

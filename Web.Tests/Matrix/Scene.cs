@@ -21,6 +21,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
     public string Transfer { get; init; } = "t-none";
+    public TrainingScene? Training { get; init; }
     public string Card { get; init; } = "c-none";
     public string Declaration { get; init; } = "d-none";
     public string Correction { get; init; } = "k-none";
@@ -64,7 +65,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     }
 
     // One open correction of the member's name at a time: what an earlier row left is decided first.
-    private static async Task<string> FileAsync(HubServer hub, bool isFigure)
+    private static async Task<string> FileAsync(HubServer hub, bool isFigure, bool isHours)
     {
         var corrections = hub.Services.GetRequiredService<CorrectionService>();
         foreach (var person in Tenant.People)
@@ -80,6 +81,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
 
         var filed = await corrections.File(Tenant.Member.Id, isFigure
             ? new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Figure, null, null, $"{hub.Services.GetRequiredService<MonthLines>().Shown(null)}/days")
+            : isHours ? new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Hours, null, null, $"{hub.Clock.GetUtcNow().Year}/lesson")
             : new FileCorrection($"r-{Guid.NewGuid():N}", CorrectionField.Name, "王更正", "写错了"));
         Assert.Null(filed.Refusal);
         return filed.Result;
@@ -101,9 +103,10 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Virtual = founded ? await hub.FoundAsync() : "v-none",
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
+            Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : null,
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",
-            Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line")) : "k-none",
+            Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line"), Speaks("/corrections/{id}/hours")) : "k-none",
             Flagged = Speaks("/chats") ? await FlagAsync(hub) : 0,
             Study = Speaks("/study") || row is "TakeBack" or "WatchItem" ? await PublishAsync(hub) : "s-none",
         };

@@ -2,6 +2,7 @@ using Grains.Inbox;
 using Grains.Offices;
 using Grains.Rules;
 using Grains.Time;
+using Grains.Training;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -17,7 +18,7 @@ public sealed class NoticeRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/me/notices", Read);
 
-    private static async Task<Answer<NoticesView>> Read(Acting by, NoticeQueries notices, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Answer<NoticesView>> Read(Acting by, NoticeQueries notices, TrainingNotices training, TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
         NoticeView[] views =
@@ -25,6 +26,8 @@ public sealed class NoticeRoutes : IRoutes
             .. (await notices.Hidden(member, since, cancellation)).Select(Of),
             .. (await notices.Terms(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
+            .. (await training.Of(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.Training, $"{it.Subject}/{it.Kind}", "", "", it.At) { Title = it.Title, Training = it.Kind }),
             .. (await notices.Codes(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Code, $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.Devices(member, since, cancellation)).Select(static it =>
@@ -76,6 +79,8 @@ public enum NoticeKind
     Meeting,
     /// <summary>A planned gathering has a new time.</summary>
     Moved,
+    /// <summary>News about a class, a certificate or a visit to a training base.</summary>
+    Training,
     /// <summary>The member's transfer came to an end, or a paper of it is wanted anew.</summary>
     Transfer,
     /// <summary>A census waits for the member's answer.</summary>
@@ -101,6 +106,9 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
 
     /// <summary>Of a planned gathering.</summary>
     public DateTimeOffset? OpensAt { get; init; }
+
+    /// <summary>What a training notice says.</summary>
+    public TrainingNoticeKind? Training { get; init; }
 
     /// <summary>Of a term.</summary>
     public Role? Role { get; init; }
