@@ -61,6 +61,10 @@ export function useDataWords() {
 
   /** What is to be put right; of a figure with its month. */
   function field(it: Correction): string {
+    if (it.field === 'hours') {
+      const [year, kind = ''] = it.about.split('/')
+      return t('training.hours.figure', { year, kind: t(`training.kinds.${lower(kind)}`) })
+    }
     const [month = '', figure] = it.about.split('/')
     return figure
       ? t('month.field', { month: yearMonth(month), figure: t(`month.figures.${lower(figure)}`) })

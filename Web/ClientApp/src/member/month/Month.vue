@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { fileCorrection, readCorrections, type Correction } from '@/member/data/api'
+import MyTraining from '@/member/training/MyTraining.vue'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
@@ -154,6 +155,7 @@ const state = computed(() => {
           </ul>
         </template>
       </section>
+      <MyTraining v-if="line" />
     </div>
     <div v-if="line?.figures.length" class="stack">
       <section class="card stack">

@@ -31,6 +31,7 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
   announcement: (it) => talkPath(it.id),
   meeting: (it) => talkPath(it.id),
   moved: (it) => talkPath(it.id),
+  training: (it) => `/study/${it.training === 'visitCancelled' ? 'bases' : 'classes'}/${placeOf(it)}`,
   census: () => '/',
   late: (it) => `/ask/${it.id}`,
   transfer: (it) => `/transfer/${it.id}`,
@@ -41,7 +42,7 @@ async function tell() {
   const seen = new Map<string, number>()
   // The latest stands first.
   for (const it of all.value.filter((it) => it.new)) {
-    const place = it.kind in paths ? placeOf(it) : 'me'
+    const place = it.kind in paths && !it.training ? placeOf(it) : 'me'
     if (!seen.has(place)) seen.set(place, it.at)
   }
   await Promise.all([...seen].map(([place, at]) => tellRead(place, at)))
@@ -50,11 +51,12 @@ const look = () => void tell().catch(() => undefined)
 onMounted(load)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-useNotice(['me', 'moderation', 'answered'], () => void load())
+useNotice(['me', 'moderation', 'answered', 'training'], () => void load())
 
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
     return t(`notices.message.${it.verdict ?? 'hidden'}`, { title: it.title, why: it.why })
+  if (it.training) return t(`notices.training.${it.training}`, { title: it.title })
   if (it.kind === 'code') return t('notices.newCode', { name: it.name || t('notices.operator') })
   if (it.kind === 'device') return t('notices.newDevice', { name: it.name || t('notices.someDevice') })
   if (it.kind !== 'term')

@@ -3,6 +3,16 @@ import type zh from './words.zh'
 const words: typeof zh = {
   title: 'Notifications',
   new: 'New',
+  training: {
+    offered: 'Your branch suggests “{title}”',
+    placed: 'You now have a place in “{title}”',
+    removed: 'The organiser removed you from “{title}”',
+    rescheduled: 'The schedule of “{title}” has changed',
+    cancelled: '“{title}” was cancelled',
+    expiring: 'Your certificate for “{title}” expires within 60 days',
+    revoked: 'Your certificate for “{title}” was revoked',
+    visitCancelled: 'Your visit to “{title}” was cancelled',
+  },
   page: 'Notifications',
   phone: 'While no page is open',
   order: 'A summons goes to the first of these that can be reached, and never to two.',

@@ -1,6 +1,16 @@
 export default {
   title: '通知',
   new: '新',
+  training: {
+    offered: '支部向你推荐了“{title}”',
+    placed: '候补成功，你已有“{title}”的名额',
+    removed: '主办方取消了你在“{title}”的报名',
+    rescheduled: '“{title}”的日程有变',
+    cancelled: '“{title}”已停办',
+    expiring: '你的“{title}”证书将在 60 天内到期',
+    revoked: '你的“{title}”证书已被撤销',
+    visitCancelled: '你预约的“{title}”参观已取消',
+  },
   page: '通知',
   phone: '没打开页面时',
   order: '召集会发到这里。依次尝试，第一个能收到的会响，不重复发。',

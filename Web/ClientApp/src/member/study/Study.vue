@@ -104,6 +104,7 @@ const span = computed(() =>
         <RouterLink class="link" to="/study/quiz" data-testid="study-quiz">{{
           t('study.quiz.title')
         }}</RouterLink>
+        <RouterLink class="link" to="/study/training">{{ t('study.training') }}</RouterLink>
         <RouterLink class="link" to="/study/articles" data-testid="study-articles">{{
           t('study.articles')
         }}</RouterLink>

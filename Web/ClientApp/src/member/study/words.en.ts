@@ -91,6 +91,7 @@ const words: typeof zh = {
       silent: 'No point: the recording is shorter than 15 seconds.',
     },
   },
+  training: 'Training',
   quiz: {
     title: 'Five questions for today',
     none: 'No questions today',

@@ -85,6 +85,7 @@ export default {
       silent: '没有积分：录音不到 15 秒。',
     },
   },
+  training: '培训',
   quiz: {
     title: '今天的五道题',
     none: '今天没有题',

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef } from 'vue'
 import { decideCorrection, readDisputed, type Correction } from '@/member/data/api'
-import type { MonthLine } from '@/shared/api/schema'
+import HourEvents from '@/member/training/HourEvents.vue'
+import { get } from '@/shared/api/http'
+import type { HourFigure, MonthLine } from '@/shared/api/schema'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -14,6 +16,7 @@ const emit = defineEmits<{ close: []; decided: [] }>()
 const REASON_MOST = 500
 const { t } = useFormat()
 const line = shallowRef<MonthLine>()
+const hours = shallowRef<HourFigure>()
 const fault = ref<Refusal>()
 const figure = ref(Number(props.item.was))
 const answer = ref('')
@@ -22,7 +25,9 @@ const others = computed(() =>
 )
 onMounted(async () => {
   try {
-    line.value = await readDisputed(props.item.id)
+    if (props.item.field === 'hours')
+      hours.value = await get('/api/corrections/{id}/hours', { id: props.item.id })
+    else line.value = await readDisputed(props.item.id)
   } catch (error) {
     fault.value = refusalOf(error)
   }
@@ -51,6 +56,7 @@ async function decide(requestId: string) {
         type="number"
         min="0"
         max="10000"
+        :step="item.field === 'hours' ? 0.5 : 1"
         required
         data-testid="figure"
       />
@@ -60,6 +66,7 @@ async function decide(requestId: string) {
       <textarea v-model="answer" class="input" rows="2" required data-testid="ask-text" />
       <TooLong :text="answer" :most="REASON_MOST" />
     </label>
+    <HourEvents v-if="hours" :figure="hours" plain />
     <section v-if="others" class="stack">
       <p class="small quiet">{{ t('data.desk.figureLine') }}</p>
       <ul class="small" data-testid="figure-line">

@@ -39,7 +39,7 @@ export default [
         zh: ['审计记录', '谁做了什么、看了哪份名单'],
         en: ['Audit', 'Who did what and looked at which list'],
       },
-      words: ['transfer', 'development', 'month'],
+      words: ['transfer', 'development', 'month', 'training'],
     },
   },
   {
@@ -48,7 +48,7 @@ export default [
     component: () => import('./Corrections.vue'),
     meta: {
       officer: true,
-      words: ['month'],
+      words: ['month', 'training'],
       tile: {
         order: 40,
         zh: ['更正申请', '党员说有误的资料，逐项办理'],

@@ -3,9 +3,10 @@ import type { QuizQuestion } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 
-/** The questions that an item brings to the daily quiz. */
+/** The questions that an item brings to the daily quiz, or those of an exam. */
 const MOST = 10
 const OPTIONS = 6
+defineProps<{ title?: string; most?: number }>()
 const questions = defineModel<QuizQuestion[]>({ required: true })
 const { t } = useFormat()
 
@@ -20,7 +21,7 @@ function type(it: QuizQuestion, at: number, option: string) {
 
 <template>
   <details class="fold" :open="questions.length > 0">
-    <summary>{{ t('study.desk.questions') }}</summary>
+    <summary>{{ title ?? t('study.desk.questions') }}</summary>
     <div class="stack">
       <fieldset v-for="(it, nth) in questions" :key="it.id" class="card stack" data-testid="work-question">
         <label class="field">
@@ -56,7 +57,7 @@ function type(it: QuizQuestion, at: number, option: string) {
         </button>
       </fieldset>
       <button
-        v-if="questions.length < MOST"
+        v-if="questions.length < (most ?? MOST)"
         type="button"
         class="button slim"
         data-testid="question-add"

@@ -1,0 +1,53 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { BaseView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Edits a training base, or creates one for `node`. */
+const props = defineProps<{ node: string; base?: BaseView }>()
+const emit = defineEmits<{ close: []; saved: [] }>()
+const { t } = useFormat()
+const form = reactive({
+  name: props.base?.name ?? '',
+  address: props.base?.address ?? '',
+  about: props.base?.about ?? '',
+  hosts: props.base?.hosts.join('\n') ?? '',
+})
+
+async function save(requestId: string) {
+  const body = { ...form, requestId, hosts: form.hosts.split('\n').filter((it) => it.trim()) }
+  if (props.base) await post('/api/training/bases/{id}', body, { id: props.base.id })
+  else await post('/api/nodes/{id}/training/bases', body, { id: props.node })
+  emit('saved')
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('training.fields.base')"
+    :confirm="t('act.save')"
+    testid="base-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <label class="field"
+      ><span>{{ t('training.fields.title') }}</span
+      ><input v-model="form.name" class="input" required
+    /></label>
+    <label class="field"
+      ><span>{{ t('training.base.address') }}</span
+      ><input v-model="form.address" class="input" required
+    /></label>
+    <label class="field"
+      ><span>{{ t('training.base.about') }}</span
+      ><textarea v-model="form.about" class="input" />
+    </label>
+    <label class="field"
+      ><span>{{ t('training.base.hostLines') }}</span
+      ><textarea v-model="form.hosts" class="input" required />
+    </label>
+  </FormSheet>
+</template>

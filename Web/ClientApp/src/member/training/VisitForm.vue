@@ -1,0 +1,49 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { BaseView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { fromField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Adds a time at which a base receives visitors. */
+const props = defineProps<{ base: BaseView }>()
+const emit = defineEmits<{ close: []; saved: [] }>()
+const { t } = useFormat()
+const form = reactive({ startsAt: '', host: props.base.hosts[0]!, places: 30 })
+
+async function save(requestId: string) {
+  await post(
+    '/api/training/bases/{id}/visits',
+    { ...form, requestId, startsAt: fromField(form.startsAt) },
+    { id: props.base.id },
+  )
+  emit('saved')
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('training.base.addVisit')"
+    :confirm="t('act.save')"
+    testid="visit-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <label class="field"
+      ><span>{{ t('training.fields.starts') }}</span
+      ><input v-model="form.startsAt" class="input" type="datetime-local" required
+    /></label>
+    <label class="field"
+      ><span>{{ t('training.base.host') }}</span
+      ><select v-model="form.host" class="input">
+        <option v-for="it in base.hosts" :key="it" :value="it">{{ it }}</option>
+      </select></label
+    >
+    <label class="field"
+      ><span>{{ t('training.fields.places') }}</span
+      ><input v-model.number="form.places" class="input" type="number" min="1" max="2000" required
+    /></label>
+  </FormSheet>
+</template>

@@ -1,0 +1,191 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Pending from '@/member/training/Pending.vue'
+import { useResource } from '@/member/training/requests'
+import Questions from '@/officer/study/Questions.vue'
+import { get, post } from '@/shared/api/http'
+import type { ClassPlan, QuizQuestion } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { fromField, toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { useNode } from './useNode'
+
+/** Plans a class or an online course. A draft needs only a title. */
+const FIELDS = ['curriculum', 'teachers', 'funding', 'delivery', 'certification'] as const
+const DAY_MS = 86_400_000
+const props = defineProps<{ id?: string }>()
+const { t } = useFormat()
+const [{ query }, router] = [useRoute(), useRouter()]
+const { node } = useNode()
+const plan = ref<ClassPlan>({
+  online: !!query.online,
+  title: '',
+  curriculum: '',
+  teachers: '',
+  funding: '',
+  delivery: '',
+  certification: '',
+  places: 40,
+  openToHeads: false,
+  halfDays: [],
+  hours: 1,
+  examMinutes: 30,
+})
+const questions = ref<QuizQuestion[]>([])
+const schedule = ref<{ starts: string; ends: string }[]>([])
+
+const { data, refusal, load } = useResource(async () => {
+  const desk = props.id ? await get('/api/training/classes/{id}/desk', { id: props.id }) : undefined
+  node.value = desk?.node ?? String(query.node ?? node.value)
+  if (desk) {
+    plan.value = desk.plan
+    questions.value = desk.questions ?? []
+    schedule.value = desk.plan.halfDays.map((it) => ({
+      starts: toField(it.startsAt),
+      ends: toField(it.endsAt),
+    }))
+  }
+  return { version: desk?.version ?? 0, ...(await get('/api/nodes/{id}/training/bases', { id: node.value })) }
+})
+
+/** Suggests the afternoon after a morning, and otherwise the next morning. */
+function addHalfDay() {
+  const last = schedule.value.at(-1)?.ends
+  const afternoon = !!last && last.slice(11) <= '14:00'
+  const day = toField((last ? fromField(last) : serverNow()) + (afternoon ? 0 : DAY_MS)).slice(0, 11)
+  schedule.value.push({
+    starts: day + (afternoon ? '14:00' : '09:00'),
+    ends: day + (afternoon ? '17:00' : '12:00'),
+  })
+}
+
+const save = useSubmit(async (requestId) => {
+  const halfDays = schedule.value.map((it) => ({
+    startsAt: fromField(it.starts),
+    endsAt: fromField(it.ends),
+  }))
+  const body = {
+    requestId,
+    version: data.value!.version,
+    plan: { ...plan.value, halfDays },
+    questions: questions.value,
+  }
+  if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
+  const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
+  await router.replace(`/org/classes/${id}`)
+})
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>
+      {{ t(id ? 'training.desk.edit' : plan.online ? 'training.desk.newCourse' : 'training.desk.newClass') }}
+    </h1>
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <form v-else class="stack" @submit.prevent="save.submit" @input="save.renew">
+      <label class="field"
+        ><span>{{ t('training.fields.title') }}</span
+        ><input v-model="plan.title" class="input" required data-testid="plan-title" /><TooLong
+          :text="plan.title"
+          :most="60"
+      /></label>
+      <template v-if="plan.online">
+        <label class="field"
+          ><span>{{ t('training.fields.material') }}</span
+          ><textarea v-model="plan.curriculum" class="input" rows="10" /><TooLong
+            :text="plan.curriculum"
+            :most="10_000"
+        /></label>
+        <label class="field"
+          ><span>{{ t('training.hours.title') }}</span
+          ><input
+            v-model.number="plan.hours"
+            class="input"
+            type="number"
+            min="0.5"
+            max="32"
+            step="0.5"
+            required
+        /></label>
+      </template>
+      <template v-else>
+        <label v-for="it in FIELDS" :key="it" class="field"
+          ><span>{{ t(`training.fields.${it}`) }}</span
+          ><textarea
+            v-model="plan[it]"
+            class="input"
+            :placeholder="t(`training.hints.${it}`)"
+            :data-testid="`plan-${it}`"
+          />
+        </label>
+        <fieldset class="stack">
+          <legend class="legend">{{ t('training.fields.halfDays') }}</legend>
+          <div v-for="(it, nth) in schedule" :key="nth" class="row half-day">
+            <input
+              v-model="it.starts"
+              class="input"
+              type="datetime-local"
+              required
+              :aria-label="t('training.fields.starts')"
+            />
+            <input
+              v-model="it.ends"
+              class="input"
+              type="datetime-local"
+              required
+              :aria-label="t('training.fields.ends')"
+            />
+            <button type="button" class="button slim soft" @click="schedule.splice(nth, 1)">
+              {{ t('training.desk.delete') }}
+            </button>
+          </div>
+          <button type="button" class="button slim" data-testid="plan-half-day" @click="addHalfDay">
+            {{ t('training.desk.addHalfDay') }}
+          </button>
+        </fieldset>
+        <label class="field"
+          ><span>{{ t('training.fields.places') }}</span
+          ><input v-model.number="plan.places" class="input" type="number" min="1" max="2000" required
+        /></label>
+        <label v-if="data.bases.length" class="field"
+          ><span>{{ t('training.fields.base') }}</span>
+          <select v-model="plan.base" class="input">
+            <option :value="undefined">{{ t('training.desk.noBase') }}</option>
+            <option v-for="it in data.bases" :key="it.id" :value="it.id">{{ it.name }}</option>
+          </select>
+        </label>
+      </template>
+      <label class="row check"
+        ><input v-model="plan.openToHeads" type="checkbox" />{{ t('training.fields.openToHeads') }}</label
+      >
+      <Questions
+        v-model="questions"
+        :title="t(plan.online ? 'training.exam.quiz' : 'training.exam.title')"
+        :most="50"
+      />
+      <label v-if="questions.length" class="field"
+        ><span>{{ t('training.fields.examMinutes') }}</span
+        ><input v-model.number="plan.examMinutes" class="input" type="number" min="1" max="180" required
+      /></label>
+      <p v-else-if="!plan.online" class="small quiet">{{ t('training.certificate.noExam') }}</p>
+      <RefusalNote :refusal="save.refusal.value" />
+      <button class="button primary" :aria-busy="save.busy.value" data-testid="plan-save">
+        {{ t('act.save') }}
+      </button>
+    </form>
+  </div>
+</template>
+
+<style scoped>
+.half-day .input {
+  flex: 1 1 14rem;
+  min-width: 0;
+}
+.check {
+  min-height: 2.75rem;
+}
+</style>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useResource } from '@/member/training/requests'
+import { get, post } from '@/shared/api/http'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+
+/** The officers' target and the validity of certificates. The root's secretary can change them. */
+const { t, date } = useFormat()
+const { data, load } = useResource(() => get('/api/training/policy'))
+const today = toField(serverNow()).slice(0, 10)
+const draft = () => ({ ...data.value!.policy, reason: '', source: '', since: today })
+const form = ref<ReturnType<typeof draft>>()
+
+async function save(requestId: string) {
+  await post('/api/training/policy', { ...form.value!, requestId })
+  await load()
+  form.value = undefined
+}
+</script>
+
+<template>
+  <section v-if="data" class="card stack">
+    <h2>{{ t('training.policy.title') }}</h2>
+    <p class="small">
+      {{ t('training.policy.text', { hours: data.policy.officerHours, n: data.policy.certificateYears }) }}
+    </p>
+    <p v-if="data.policy.version" class="small quiet">
+      {{ t('training.policy.since') }} {{ date(data.policy.since) }} · {{ data.policy.source }} ·
+      {{ data.policy.reason }}
+    </p>
+    <p v-if="data.canChange">
+      <button type="button" class="button slim" data-testid="policy-edit" @click="form = draft()">
+        {{ t('training.desk.edit') }}
+      </button>
+    </p>
+    <FormSheet
+      v-if="form"
+      :title="t('training.policy.title')"
+      :confirm="t('act.save')"
+      testid="policy-save"
+      :run="save"
+      @close="form = undefined"
+    >
+      <label class="field"
+        ><span>{{ t('training.policy.hours') }}</span
+        ><input v-model.number="form.officerHours" class="input" type="number" min="32" max="500" required
+      /></label>
+      <label class="field"
+        ><span>{{ t('training.policy.years') }}</span
+        ><input v-model.number="form.certificateYears" class="input" type="number" min="1" max="10" required
+      /></label>
+      <label class="field"
+        ><span>{{ t('training.desk.reason') }}</span
+        ><input v-model="form.reason" class="input" required
+      /></label>
+      <label class="field"
+        ><span>{{ t('training.policy.source') }}</span
+        ><input v-model="form.source" class="input" required
+      /></label>
+      <label class="field"
+        ><span>{{ t('training.policy.since') }}</span
+        ><input v-model="form.since" class="input" type="date" :min="today" required
+      /></label>
+    </FormSheet>
+  </section>
+</template>
