@@ -48,6 +48,7 @@ internal static class DemoTenant
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
         await DemoCoverage.RecordAsync(database, plan);
+        await DemoTraining.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, TimeProvider.System.GetUtcNow());

@@ -18,6 +18,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     [
         "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/pocket", "/org/cards", "/org/unit-transfer",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
+        "/org/hours", "/org/classes", "/org/classes/edit",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats",
     ];
 
@@ -25,6 +26,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     [
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
         "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/password",
+        "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
     ];
 
     [Fact]
