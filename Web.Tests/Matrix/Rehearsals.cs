@@ -31,7 +31,7 @@ public static class Rehearsals
             _ when NeedsVirtual(row) => path.Replace("{id}", scene.Virtual, StringComparison.Ordinal),
             "/api/transfers/units" when method == "GET" => $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training?.Id, StringComparison.Ordinal),
+            _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training.Id, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
             // Of somebody whom no standing is: it ends every session.
             "/api/members/{id}/code" => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
@@ -51,7 +51,7 @@ public static class Rehearsals
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = OrganisationScene.Body(row) ?? scene.Training?.Body(row) ?? row switch
+        var body = OrganisationScene.Body(row) ?? scene.Training.Body(row) ?? row switch
         {
             "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",

@@ -21,7 +21,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
     public string Transfer { get; init; } = "t-none";
-    public TrainingScene? Training { get; init; }
+    public TrainingScene Training { get; init; } = TrainingScene.None;
     public string Card { get; init; } = "c-none";
     public string Declaration { get; init; } = "d-none";
     public string Correction { get; init; } = "k-none";
@@ -103,7 +103,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Virtual = founded ? await hub.FoundAsync() : "v-none",
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
-            Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : null,
+            Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",
             Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line"), Speaks("/corrections/{id}/hours")) : "k-none",

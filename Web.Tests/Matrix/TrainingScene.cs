@@ -11,6 +11,7 @@ namespace Web.Tests.Matrix;
 /// <summary>A running class of the branch in which the member has a certificate, and a base with a visit. All share one id.</summary>
 public sealed record TrainingScene(string Id, DateTimeOffset Now)
 {
+    public static readonly TrainingScene None = new("tc-none", DateTimeOffset.UnixEpoch);
     private static readonly QuizQuestion[] Questions = [new("q", "对吗", ["对", "错"], 0, "见条例")];
 
     private ClassPlan Plan => new(
