@@ -2,6 +2,7 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import { fileCorrection, readCorrections, type Correction } from '@/member/data/api'
 import LessonsCard from '@/member/lessons/LessonsCard.vue'
+import MyTraining from '@/member/training/MyTraining.vue'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
@@ -156,6 +157,7 @@ const state = computed(() => {
           </ul>
         </template>
       </section>
+      <MyTraining v-if="line" />
       <LessonsCard v-if="line" own />
     </div>
     <div v-if="line?.figures.length" class="stack">
