@@ -6,9 +6,9 @@ namespace Grains.Rules;
 /// <summary>What follows from an office. It reaches its node and everything below; what is refused looks like what is not there only where that is said.</summary>
 public static partial class Rights
 {
-    /// <summary>Holds an office on the node or on one above it.</summary>
+    /// <summary>Holds an office on the node or on one above it. The post of finance officer opens dues and funds, nothing else.</summary>
     public static bool IsOfficerOf(Actor actor, string nodePath) =>
-        actor.Offices.Any(o => nodePath.StartsWith(o.Path, StringComparison.Ordinal));
+        actor.Offices.Any(o => o.Role != Role.Finance && nodePath.StartsWith(o.Path, StringComparison.Ordinal));
 
     /// <summary>Whether an officer may summon for and moderate on a node: secretary, deputy, organisation, publicity, operations; a group leader on the group.</summary>
     public static Refusal? AskOfficer(Actor actor, string nodePath) =>
