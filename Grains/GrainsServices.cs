@@ -4,6 +4,7 @@ using Grains.Filings;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Months;
+using Grains.Payments;
 using Grains.Time;
 using Grains.Transfers;
 using Grains.VirtualBranches;
@@ -31,6 +32,7 @@ public static class GrainsServices
         Channel<FeishuOptions>("Feishu");
         Channel<MailOptions>("Mail");
         Channel<SmsOptions>("Sms");
+        Channel<PaymentOptions>("Payments");
         Channel<OutsideOptions>("Outside");
         services.AddOptions<TransferOptions>().BindConfiguration("Transfer");
         services.AddOptions<MonthOptions>().BindConfiguration("Month");
