@@ -3,7 +3,7 @@ using Silo.Simulate;
 
 namespace Silo.Commands;
 
-/// <summary><c>simulate</c>: plays the providers that carry messages, so that a hub can be tried without an account anywhere.</summary>
+/// <summary><c>simulate</c>: plays the providers that carry messages and take payments, so that a hub can be tried without an account anywhere.</summary>
 internal static class SimulateCommand
 {
     private const int DefaultPort = 5090;
@@ -13,7 +13,7 @@ internal static class SimulateCommand
     public static Command Create()
     {
         var port = RunCommand.Port("--port", DefaultPort, "port of the providers and of the page with everybody's phone; 0 takes a free one", least: 0);
-        var command = new Command("simulate", "play the providers that carry messages") { port };
+        var command = new Command("simulate", "play the providers that carry messages and take payments") { port };
         command.SetAction(async (parsed, cancellation) =>
         {
             var simulator = new Simulator(TimeProvider.System);
@@ -25,6 +25,8 @@ internal static class SimulateCommand
                   a hub sends there with these settings:
                   WeCom__Base={url} WeCom__Corp=demo WeCom__Agent=1 WeCom__Secret={Any} ./hub run --demo
 
+                  and takes simulated payments, whose faults are set at {url}/pay, with:
+                    Payments__Simulator={url}
                   more channels, in the order in which they are tried:
                   DingTalk__Base={url} DingTalk__Key=demo DingTalk__Agent=1 DingTalk__Secret={Any}
                   Feishu__Base={url} Feishu__App=demo Feishu__Tenant=demo Feishu__Secret={Any}

@@ -16,9 +16,10 @@ namespace Silo.Simulate;
 /// <param name="Swallows">It says yes and shows nothing.</param>
 /// <param name="Gone">People who have left the company.</param>
 /// <param name="Only">The one channel that it is about; null: all.</param>
+/// <param name="Payments">What goes wrong with the next <paramref name="Orders"/> orders; without a number, with all.</param>
 internal sealed record ProviderFaults(
     bool Expired = false, bool Busy = false, bool Stranger = false, bool Hangs = false, bool Loses = false, bool Swallows = false,
-    string[]? Gone = null, Way? Only = null);
+    string[]? Gone = null, Way? Only = null, PaymentFault[]? Payments = null, int? Orders = null);
 
 /// <summary>A message on somebody's phone. <paramref name="Number"/> counts those of all phones.</summary>
 internal sealed record Rung(int Number, Way Channel, string User, string Title, string Url, DateTimeOffset At);
@@ -70,6 +71,8 @@ internal sealed class Simulator(TimeProvider clock)
 
     public WebPushPlayed Push { get; } = new();
 
+    public PaymentsPlayed Payments { get; } = new(clock);
+
     public MailPlayed Mail { get; private set; } = null!;
 
     public DateTimeOffset Now => clock.GetUtcNow();
@@ -120,7 +123,12 @@ internal sealed class Simulator(TimeProvider clock)
         });
         app.MapGet("/", static () => Results.Stream(typeof(Simulator).Assembly.GetManifestResourceStream("phones.html")!, "text/html; charset=utf-8"));
         app.MapGet("/messages", async (int after, CancellationToken cancellation) => await After(after, cancellation));
-        app.MapPost("/faults", (ProviderFaults faults) => Faults = faults);
+        app.MapPost("/faults", (ProviderFaults faults) =>
+        {
+            Payments.SetFaults(faults.Payments ?? [], faults.Orders);
+            return Faults = faults;
+        });
+        Payments.Map(app);
         // Whoever opens a card has that phone in hand.
         app.MapGet("/tap", static (string user, string url, HttpResponse phone) =>
         {
