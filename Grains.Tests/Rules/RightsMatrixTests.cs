@@ -10,7 +10,9 @@ using Grains.Corrections;
 using Grains.Coverage;
 using Grains.Declarations;
 using Grains.Development;
+using Grains.Dues;
 using Grains.Enterprises;
+using Grains.Funds;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Members;
@@ -135,7 +137,13 @@ public sealed class RightsMatrixTests
         .. Of("a registered member of the Party", typeof(AskCard)),
         .. Of("Personnel of the home branch, never for oneself", typeof(GiveCard)),
         .. Of("one's own, else Personnel of the home branch", typeof(EndCard)),
-        .. Of("Personnel of the host", typeof(EnterDues)),
+        .. Of("one's own", typeof(AskDues)),
+        .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
+        .. Of("secretary or deputy of its desk, for a base the finance officer, never for oneself", typeof(DecideDues)),
+        .. Of("the root's secretary", typeof(SetDuesPolicy), typeof(SetExchangeRate)),
+        .. Of("the finance officer of the books", typeof(OpenBooks), typeof(CloseBooksMonth), "Statements.Fetch"),
+        .. Of("the finance officer; spending, asking and allocating also the secretary", typeof(MakeFundEntry)),
+        .. Of("the second of finance officer and secretary; for money in transit the receiver", typeof(SignFundEntry)),
         .. Of("a full member; for a life group a member of the Party", typeof(FoundVirtual)),
         .. Of("a member of the Party", typeof(JoinVirtual)),
         .. Of("one's own", typeof(TakeBackRequest), typeof(LeaveVirtual)),

@@ -78,24 +78,6 @@ public abstract class CardSuite(GrainsOverStorage hub)
     }
 
     [Fact]
-    public async Task Dues_at_the_host_are_entered_once_a_month_by_the_host()
-    {
-        var town = await Town.BuildAsync(hub);
-        var member = await town.MemberAsync();
-        var id = await AskAsync(town, member, Today.AddMonths(2));
-        var (home, host) = (await town.ActorAsync(town.FromOfficer), await town.ActorAsync(town.ToOfficer));
-        Done(await Cards.Give(home, id, new(town.Request())));
-        var month = $"{Today:yyyy-MM}";
-        Assert.Equal("transfer.hands", (await Cards.EnterDues(home, id, new(town.Request(), month, 500)))?.Rule);
-        Assert.Equal("card.dues", (await Cards.EnterDues(host, id, new(town.Request(), month, 0)))?.Rule);
-        Assert.Equal("card.dues", (await Cards.EnterDues(host, id, new(town.Request(), "2001-01", 500)))?.Rule);
-        Done(await Cards.EnterDues(host, id, new(town.Request(), month, 500)));
-        Done(await Cards.EnterDues(host, id, new(town.Request(), month, 500)));
-        Assert.Equal("card.dues", (await Cards.EnterDues(host, id, new(town.Request(), month, 600)))?.Rule);
-        Assert.Equal(500, await town.ScalarAsync<long>("select sum(fen) from card_dues where card = @id", new { id }));
-    }
-
-    [Fact]
     public async Task Giving_and_taking_back_at_once_leave_a_membership_only_with_a_running_card()
     {
         var town = await Town.BuildAsync(hub);

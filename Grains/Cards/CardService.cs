@@ -48,8 +48,8 @@ public sealed record Card(
 /// <summary>A month at the host as its records tell it.</summary>
 /// <param name="Month">yyyy-MM.</param>
 /// <param name="Held">Gatherings of the host in the time of the card; <paramref name="Attended"/>: those the guest entered.</param>
-/// <param name="Fen">Dues entered; null where none were.</param>
-public sealed record CardMonth(string Month, int Held, int Attended, long? Fen);
+/// <param name="Paid">The host gave a receipt for the month's dues. Officers see that once the month is over, and never the amount.</param>
+public sealed record CardMonth(string Month, int Held, int Attended, bool Paid);
 
 public sealed record AskCard(string? RequestId, string? Id, string? Host, DateOnly? Until, [Optional] string? Note);
 
@@ -58,9 +58,6 @@ public sealed record GiveCard(string? RequestId);
 
 /// <summary>Refuses a request or ends a running card. By an officer of the home branch with a reason; by the member without.</summary>
 public sealed record EndCard(string? RequestId, [Optional] string? Why);
-
-/// <summary>An officer of the host enters dues that the guest paid there, in fen, once a month.</summary>
-public sealed record EnterDues(string? RequestId, string? Month, long? Fen);
 
 /// <summary>The member's relation moves to <paramref name="Node"/>: cards there end, the others have a new home.</summary>
 public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) : RelationWrite
@@ -87,7 +84,6 @@ public sealed class CardService(
     CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, HubCalendar calendar) : IFeature, IDueSource, IDesk
 {
     private const int MonthsMost = 6;
-    private const long FenMost = 10_000_000;
     private const string Notice = "card";
     /// <summary>Cards that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
@@ -150,15 +146,6 @@ public sealed class CardService(
             : await Save(Over(card, card.State == CardState.Requested && !own ? CardState.Refused : CardState.Ended, why, now), CardActions.EndCard, now);
     });
 
-    public Task<Refusal?> EnterDues(Actor by, string id, EnterDues asked) => Decide(by, id, asked.RequestId, nameof(EnterDues), async (card, now) =>
-        !TransferRights.Holds(by, card.Host) ? Rulebook.TransferHands
-        : card.Since is not { } since ? Rulebook.CardState
-        : asked.Fen is not (>= 1 and <= FenMost) || !IsMonth(asked.Month, since, now) ? Rulebook.CardDues
-        : await database.First<DuesRow>($"select month, fen from card_dues where card = {id} and month = {asked.Month}") is { } entered
-            ? entered.Fen == asked.Fen ? new Changes() : Rulebook.CardDues
-        : (await Change(card, CardActions.EnterDues, now))
-            .Must($"insert into card_dues (card, month, fen, entered_by, at) values ({id}, {asked.Month}, {asked.Fen}, {by.Member}, {now})"));
-
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var over = await database.Query<Card>(
@@ -207,12 +194,16 @@ public sealed class CardService(
                 select count(*) from attendance_mark a where a.gathering = g.id and a.member = {card.Member} and a.inside = 1) as attended
             from gathering g where g.node = {card.Host} and g.opened_at is not null and g.opened_at >= {since} and g.opened_at < {until}
             """, cancellation)).ToLookup(row => MonthOf(row.At));
-        var dues = (await database.Query<DuesRow>($"select month, fen from card_dues where card = {card.Id}", cancellation)).ToDictionary(static row => row.Month);
+        var paid = await database.Query<string>($"""
+            select substr(m.month, 1, 7) from dues_month m join dues_receipt r on r.id = m.receipt where m.member = {card.Member} and r.node = {card.Host}
+            union select month from card_dues where card = {card.Id}
+            """, cancellation);
         var months = new List<CardMonth>();
         for (var (day, first) = (calendar.DateOf(until), MonthOf(since)); string.CompareOrdinal(MonthOf(day), first) >= 0; day = day.AddMonths(-1))
         {
             var month = MonthOf(day);
-            months.Add(new CardMonth(month, held[month].Count(), held[month].Count(static row => row.Attended != 0), dues.GetValueOrDefault(month)?.Fen));
+            months.Add(new CardMonth(
+                month, held[month].Count(), held[month].Count(static row => row.Attended != 0), paid.Contains(month) && (card.As == CardSide.Member || month != MonthOf(now))));
         }
 
         return months;
@@ -273,10 +264,6 @@ public sealed class CardService(
 
     private static bool KeepsHome(Actor by, Card card) => by.Member != card.Member && TransferRights.Holds(by, card.Home);
 
-    private bool IsMonth(string? month, DateTimeOffset since, DateTimeOffset now) =>
-        DateOnly.TryParseExact(month + "-01", "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
-        && first <= calendar.DateOf(now) && first.AddMonths(1) > calendar.DateOf(since);
-
     private string MonthOf(DateTimeOffset at) => MonthOf(calendar.DateOf(at));
 
     private static string MonthOf(DateOnly day) => day.ToString("yyyy-MM", CultureInfo.InvariantCulture);
@@ -290,9 +277,6 @@ public sealed class CardService(
 
     [method: ExplicitConstructor]
     private sealed record HeldRow(DateTimeOffset At, long Attended);
-
-    [method: ExplicitConstructor]
-    private sealed record DuesRow(string Month, long Fen);
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
@@ -300,6 +284,7 @@ public static class CardActions
 {
     public const string AskCard = "card.AskCard";
     public const string EndCard = "card.EndCard";
+    /// <summary>In old entries only: guests now pay like everybody else.</summary>
     public const string EnterDues = "card.EnterDues";
     public const string GiveCard = "card.GiveCard";
     public const string Over = "card.over";

@@ -9,6 +9,8 @@ public enum MatterKind
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,
     Consultation, Correction, Declaration, Development,
+    /// <summary>The worklist of dues, an entry to sign, and the yearly report to present.</summary>
+    Dues, Funds, FundReport,
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
     Minutes,

@@ -3,6 +3,7 @@ using Grains.Branches;
 using Grains.Censuses;
 using Grains.Chats;
 using Grains.Clock;
+using Grains.Dues;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Members;
@@ -337,6 +338,8 @@ public sealed partial class Dispatcher(
             var chat when Chat.Is(chat) => $"/chat/{said}",
             Duties.Place => Duties.Path,
             Alarm.Place => Alarm.Path,
+            DuesAccounts.Place => DuesAccounts.Path,
+            DuesDesk.Place => DuesDesk.Path,
             _ => "/me/notices",
         };
         return new Card($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), _days)) { About = isNamed ? lines[0].About : null };

@@ -170,6 +170,27 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("cardDues", "在活动单位交纳的党费", ["card_dues"], """
             select d.month, d.fen, d.at from card_dues d join card c on c.id = d.card where c.member = @Member order by d.month
             """),
+        new("duesBases", "党费基数", ["dues_base"], """
+            select since as first_month, kind, fen, currency, at from dues_base where member = @Member order by 1
+            """),
+        new("duesMonths", "每月党费", ["dues_month", "dues_account"], """
+            select d.month, n.name as organisation, d.fen, d.paid, d.due from dues_month d join node n on n.id = d.node where d.member = @Member order by d.month
+            """),
+        new("duesOrders", "党费支付", ["dues_order"], """
+            select channel, fen, state, at, paid_at from dues_order where member = @Member order by at
+            """),
+        new("duesReceipts", "党费收据", ["dues_receipt"], """
+            select year, number as receipt, branch as organisation, channel, fen, at, voided_at from dues_receipt where member = @Member order by at
+            """),
+        new("duesRequests", "党费申请", ["dues_request"], """
+            select kind, state, since as first_month, until as last_month, fen, note, answer, at, decided_at from dues_request where member = @Member order by at
+            """),
+        new("duesNotices", "党费通知", ["dues_notice"], """
+            select kind, at from dues_notice where member = @Member order by at
+            """),
+        new("duesLinks", "代交链接", ["dues_link"], """
+            select last_month, expires_at from dues_link where member = @Member
+            """),
         new("duesRoutes", "党费交纳单位", ["dues_route"], """
             select d.month, n.name as organisation from dues_route d join node n on n.id = d.node where d.member = @Member order by d.month
             """),

@@ -286,7 +286,45 @@ public static class Rulebook
     public static readonly Refusal CardRunning = new("card.running", "在这个支部已有活动证或申请。", "There is a card or a request for this branch already.");
     public static readonly Refusal CardState = new("card.state", "活动证的状态已有变化，请刷新后再看。", "The card has changed in the meantime. Please reload.");
     public static readonly Refusal CardRegistered = new("card.registered", "活动证由正式组织关系所在的支部发给；请先转入组织关系。", "A card is given by the branch that holds your formal membership; please transfer it first.", 403);
-    public static readonly Refusal CardDues = new("card.dues", "请填写月份和金额（1 分到 10 万元），每月登记一次。", "Please give the month and an amount up to 100,000 yuan; a month is entered once.", 400);
+
+    // Dues and funds
+    public static readonly Refusal DuesAbroad = new("dues.abroad", "按现行规定，出国期间照常交纳党费。", "Under the current policy, dues are paid as usual while abroad.");
+    public static readonly Refusal DuesAmount = new("dues.amount", "金额有误，请填写一个正数，最多两位小数。", "Please enter a positive amount with at most two decimals.", 400);
+    public static readonly Refusal DuesAsked = new("dues.asked", "你已经申请过了。", "You have already asked for this.");
+    public static readonly Refusal DuesBase = new("dues.base", "请检查类别、基数、币种和起始月份：基数不能为负，月份不能太早，最多提前一年。", "Please check the kind, base, currency and first month. The base can't be negative, and the month can't be too long ago or over a year ahead.", 400);
+    public static readonly Refusal DuesCallback = new("dues.callback", "无法验证这条支付通知。", "This payment notice could not be verified.", 400);
+    public static readonly Refusal DuesChanged = new("dues.changed", "应缴金额或订单刚刚有变化，请刷新后再交。", "The amount or the order has just changed. Please reload before you pay.");
+    public static readonly Refusal DuesChannel = new("dues.channel", "这里不能用这种方式支付，请换一种，或交给财务。", "You can't pay this way here. Choose another way, or pay the finance officer.", 400);
+    public static readonly Refusal DuesConsent = new("dues.consent", "逾期超过六个月的党费，要先经书记同意才能补交。", "Months that are over six months late need the secretary's consent first.");
+    public static readonly Refusal DuesDispute = new("dues.dispute", "只有 30 天内的现金收据可以提出异议，其他情况请找财务。", "You can object to a cash receipt for 30 days. For anything else, ask the finance officer.");
+    public static readonly Refusal DuesFile = new("dues.file", "无法读取这个文件，请另存为 XLSX 或 CSV。", "This file can't be read. Please save it as XLSX or CSV.", 400);
+    public static readonly Refusal DuesLink = new("dues.link", "这个代交链接已经用过或已过期。", "This payment link has been used or has expired.", 404);
+    public static readonly Refusal DuesNote = new("dues.note", "请写明情况，最多 200 个字。", "Please add a note of at most 200 characters.", 400);
+    public static readonly Refusal DuesNothing = new("dues.nothing", "现在没有需要在这里办理的党费。", "There are no dues to deal with here right now.");
+    public static readonly Refusal DuesPeriod = new("dues.period", "减免最长 12 个月，可以免交或按 ¼、½、¾ 交；出国最长 60 个月。起始月份须在前后一年内。", "Relief lasts up to 12 months and waives dues or sets them to ¼, ½ or ¾. A stay abroad lasts up to 60. Both start within a year of now.", 400);
+    public static readonly Refusal DuesPolicy = new("dues.policy", "新规定须写明依据，最早从下个月起生效，各项数值须在允许范围内。", "A policy needs a source, starts next month at the earliest, and keeps each value within its limits.", 400);
+    public static readonly Refusal DuesProvider = new("dues.provider", "支付服务暂时没有响应。稍后再试，或交给财务。", "The payment service isn't answering. Try again later, or pay the finance officer.", 503);
+    public static readonly Refusal DuesRate = new("dues.rate", "请填写三位字母的外币代码、月份（最晚下个月）和汇率。", "Please give a three-letter foreign currency code, a month (next month at the latest) and the rate.", 400);
+    public static readonly Refusal DuesStatementLate = new("dues.statement-late", "支付机构还没有给出全部对账单，系统会继续获取。", "The provider hasn't delivered every statement yet. Hub will keep trying.");
+    public static readonly Refusal DuesVoidOrder = new("dues.void-order", "后来的收据补退过这几个月的差额，请先作废那一张。", "A later receipt adjusted these months. Please void that one first.");
+    public static readonly Refusal FundsCash = new("funds.cash", "盘点的现金与账面不符，请核对后再结账。", "The cash you counted differs from the books. Please check before closing.");
+    public static readonly Refusal FundsDecision = new("funds.decision", "支出须有集体决定（已签字的会议记录或决定日期）和票据。", "Spending needs a collective decision (signed minutes or its date) and a document.", 400);
+    public static readonly Refusal FundsEarmarked = new("funds.earmarked", "专款只能用于指定用途，请选择对应的专款和用途。", "Allocated money pays only for its purpose. Please choose the matching allocation and purpose.");
+    public static readonly Refusal FundsFew = new("funds.few", "这个支部交党费的不足 5 人，返还金额会泄露个人收入，请改用下拨专款。", "Fewer than five people paid in this branch, so a return would disclose their income. Please allocate an amount instead.");
+    public static readonly Refusal FundsFirstMonth = new("funds.first-month", "起始月份须在过去两年到今后一年之间。", "The first month must be between two years ago and a year from now.", 400);
+    public static readonly Refusal FundsLevel = new("funds.level", "账设在党委，经费只在相邻两级之间往来，双方都须已建账。", "Committees keep the books, and money moves only one level up or down, between open books.");
+    public static readonly Refusal FundsMonth = new("funds.month", "月份结束后才能结账，并且须按顺序。", "Months are closed in order, after they have ended.");
+    public static readonly Refusal FundsNoBooks = new("funds.no-books", "所属党委还没有建账。", "The committee hasn't opened its books yet.");
+    public static readonly Refusal FundsNothing = new("funds.nothing", "没有需要办理的款项。", "There is no money to move.");
+    public static readonly Refusal FundsPurpose = new("funds.purpose", "组织活动和扶持奖励不能用党费支付。", "Activities and incentives can't be paid from dues.", 400);
+    public static readonly Refusal FundsShort = new("funds.short", "这项来源或专款的余额不足。", "There isn't enough left in this source or allocation.");
+    public static readonly Refusal FundsSigner = new("funds.signer", "这一步须由另一位负责人办理。", "Another officer has to take this step.", 403);
+    public static readonly Refusal FundsState = new("funds.state", "这件事刚刚已有变化，请刷新后再看。", "This has changed in the meantime. Please reload.");
+    public static readonly Refusal FundsStatements = new("funds.statements", "这个月的对账单还没有全部核对完。", "This month's statements aren't all matched yet.");
+    public static readonly Refusal FundsTwice = new("funds.twice", "这件事已经办过，或正在等签字。", "This has been done already, or is waiting for a signature.");
+    public static readonly Refusal FundsUnclear = new("funds.unclear", "这个月还有没查清的支付。", "This month still has payments that are unclear.");
+    public static readonly Refusal FundsYear = new("funds.year", "请选择已经结束的年度；返还比例为 1% 到 100%。", "Please choose a year that has ended. A return is between 1% and 100%.", 400);
+    public static readonly Refusal FundsYearOpen = new("funds.year-open", "这一年还没有结账。", "This year isn't closed yet.");
 
     // Virtual branches and life groups
     public static readonly Refusal VirtualId = new("virtual.id", "编号格式有误。", "The id is malformed.", 400);

@@ -193,9 +193,8 @@ public sealed class TransferTests(HubServer hub) : IClassFixture<HubServer>
 
         var month = (await host.GetAsync($"/api/cards/{id}")).Expect(HttpStatusCode.OK).Json.GetProperty("months")[0];
         Assert.Equal((0, 0), (month.GetProperty("held").GetInt32(), month.GetProperty("attended").GetInt32()));
-        (await host.PostAsync($"/api/cards/{id}/dues", $$"""{"requestId":"{{Moves.Request()}}","month":"{{month.GetProperty("month").GetString()}}","fen":1250}""")).Expect(HttpStatusCode.OK);
         month = (await officer.GetAsync($"/api/cards/{id}")).Expect(HttpStatusCode.OK).Json.GetProperty("months")[0];
-        Assert.Equal(1250, month.GetProperty("fen").GetInt64());
+        Assert.False(month.GetProperty("paid").GetBoolean());
         (await officer.PostAsync($"/api/cards/{id}/end", $$"""{"requestId":"{{Moves.Request()}}","why":"已回"}""")).Expect(HttpStatusCode.OK);
         Assert.Empty((await hub.ActorAsync(Tenant.Member)).Memberships);
     }

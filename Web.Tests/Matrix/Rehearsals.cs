@@ -31,6 +31,7 @@ public static class Rehearsals
             _ when NeedsVirtual(row) => path.Replace("{id}", scene.Virtual, StringComparison.Ordinal),
             "/api/transfers/units" when method == "GET" => $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
+            _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
             // Of somebody whom no standing is: it ends every session.
             "/api/members/{id}/code" => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
@@ -75,7 +76,10 @@ public static class Rehearsals
             "POST /api/transfers/{id}/papers/check" => $$"""{"requestId":"{{Moves.Request()}}","slot":"duesProof","accepted":true}""",
             "POST /api/transfers/{id}/outreach" => $$"""{"requestId":"{{Moves.Request()}}","way":"visit","note":"上门"}""",
             "POST /api/cards" => $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("c-")}}","host":"{{Tenant.Elsewhere}}","until":"{{DateTime.UtcNow.AddDays(20):yyyy-MM-dd}}"}""",
-            "POST /api/cards/{id}/dues" => $$"""{"requestId":"{{Moves.Request()}}","month":"2026-01","fen":100}""",
+            "POST /api/me/dues/requests" => $$"""{"requestId":"{{Moves.Request()}}","kind":"quarterly"}""",
+            "POST /api/nodes/{id}/funds/entries" => $$"""{"requestId":"{{Moves.Request()}}","kind":"spend"}""",
+            "POST /api/members/{id}/dues/cash" or "POST /api/members/{id}/dues/base" or "POST /api/dues/requests/{id}" or "POST /api/funds/entries/{id}"
+                or "POST /api/books/{id}" or "POST /api/books/{id}/close" => $$"""{"requestId":"{{Moves.Request()}}"}""",
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) || path.StartsWith("/api/cards/", StringComparison.Ordinal) =>
                 $$"""{"requestId":"{{Moves.Request()}}","why":"理由"}""",
             "POST /api/me/corrections" => $$"""{"requestId":"r-{{Guid.NewGuid():N}}","field":"phone","wanted":"139{{Random.Shared.Next(10_000_000, 99_999_999)}}","reason":"换了号码"}""",

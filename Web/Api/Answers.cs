@@ -15,6 +15,13 @@ public static class Answers
 
     public static Answer<T> Ok<T>(T value) => value;
 
+    /// <summary>What is not there and what is not for the caller both come as null.</summary>
+    public static Answer<T> Found<T>(T? value)
+        where T : class => value is null ? Rulebook.NotFound : Ok(value);
+
+    public static Answer<T> Either<T>((Refusal? Refusal, T? Value) outcome)
+        where T : class => outcome.Refusal ?? Found(outcome.Value);
+
     public static Answer<T> Created<T>(T value) => new(value, StatusCodes.Status201Created);
 
     /// <summary>Tells the API's document that what the route answers is <see cref="Created"/>.</summary>

@@ -21,8 +21,6 @@ public sealed class CardRoutes : IRoutes
             await cards.Give(by, id, asked) ?? await Page(id, by, cards, clock, cancellation));
         api.MapPost("/cards/{id}/end", async (string id, EndCard asked, Acting by, CardService cards, TimeProvider clock, CancellationToken cancellation) =>
             await cards.End(by, id, asked) ?? await Page(id, by, cards, clock, cancellation));
-        api.MapPost("/cards/{id}/dues", async (string id, EnterDues asked, Acting by, CardService cards, TimeProvider clock, CancellationToken cancellation) =>
-            await cards.EnterDues(by, id, asked) ?? await Page(id, by, cards, clock, cancellation));
     }
 
     private static async Task<Answer<CardsView>> Desk(Acting by, CardService cards, CancellationToken cancellation) =>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Grains.Dues;
 using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -35,7 +36,8 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
             return true;
         }
 
-        return request.Headers[Header] == "1"
+        // A payment provider cannot send the header, and has no session that could be misused.
+        return (request.Headers[Header] == "1" || (request.Path.StartsWithSegments(Orders.CallbackPath) && request.Headers.Cookie.Count == 0))
             && IsOwn(request) != false
             && IsOwnPage(request);
     }

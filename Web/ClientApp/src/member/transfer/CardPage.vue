@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { onMounted, ref, shallowRef } from 'vue'
-import { endCard, enterDues, giveCard, readCard, type CardPage } from './api'
+import { endCard, giveCard, readCard, type CardPage } from './api'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -18,8 +18,6 @@ const page = shallowRef<CardPage>()
 const refusal = ref<Refusal>()
 const acting = ref<Refusal>()
 const ending = ref(false)
-const month = ref<string>()
-const yuan = ref('')
 
 async function load() {
   try {
@@ -33,14 +31,11 @@ async function run(work: Promise<CardPage>) {
   acting.value = undefined
   try {
     page.value = await work
-    month.value = undefined
-    yuan.value = ''
   } catch (error) {
     acting.value = refusalOf(error)
   }
 }
 const end = async (why: string) => (page.value = await endCard(props.id, randomId(), why))
-const fenOf = (text: string) => Math.round(Number(text) * 100)
 onMounted(load)
 useNotice(['card', 'transfer'], load)
 </script>
@@ -114,35 +109,12 @@ useNotice(['card', 'transfer'], load)
               <th scope="row">{{ m.month }}</th>
               <td class="figure">{{ m.attended }} / {{ m.held }}</td>
               <td>
-                <span v-if="m.fen" class="figure">{{ (m.fen / 100).toFixed(2) }}</span>
-                <button
-                  v-else-if="page.card.as === 'host'"
-                  type="button"
-                  class="link"
-                  @click="month = m.month"
-                >
-                  {{ t('transfer.enterDues') }}
-                </button>
+                <span v-if="m.paid">{{ t('transfer.duesPaid') }}</span>
                 <span v-else class="quiet">—</span>
               </td>
             </tr>
           </tbody>
         </table>
-        <form v-if="month" class="row" @submit.prevent="run(enterDues(id, randomId(), month, fenOf(yuan)))">
-          <label class="row">
-            <span>{{ t('transfer.duesFor', { m: month }) }}</span>
-            <input
-              v-model="yuan"
-              class="input yuan"
-              type="number"
-              min="0.01"
-              max="100000"
-              step="0.01"
-              required
-            />
-          </label>
-          <button class="button">{{ t('act.save') }}</button>
-        </form>
       </section>
     </template>
     <ConfirmSheet
@@ -157,9 +129,3 @@ useNotice(['card', 'transfer'], load)
 </template>
 
 <style scoped src="@/shared/pages/table.css"></style>
-
-<style scoped>
-.yuan {
-  width: 8rem;
-}
-</style>

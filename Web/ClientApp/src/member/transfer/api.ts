@@ -76,5 +76,3 @@ export const askCard = (asked: AskCard) => post('/api/cards', asked)
 export const giveCard = (id: string, requestId: string) => post('/api/cards/{id}/give', { requestId }, { id })
 export const endCard = (id: string, requestId: string, why: string) =>
   post('/api/cards/{id}/end', { requestId, why }, { id })
-export const enterDues = (id: string, requestId: string, month: string, fen: number) =>
-  post('/api/cards/{id}/dues', { requestId, month, fen }, { id })

@@ -1,0 +1,158 @@
+using System.Security.Cryptography;
+using System.Text;
+using Grains.Commands;
+using Grains.Funds;
+using Grains.Organisation.Tree;
+using Grains.Rules;
+using static Testing.DuesScene;
+
+namespace Grains.Tests.Dues;
+
+/// <summary>The ledger, money between levels, and closing.</summary>
+public abstract partial class DuesSuite
+{
+    [Theory]
+    [InlineData(1_000_00, 50_00, 1_000_00)]
+    [InlineData(999_99, 1_049_99, 0)]
+    public async Task An_extra_1000_is_held_for_the_centre_and_999_99_is_income(long extra, long balance, long held)
+    {
+        await PayersAsync(1, Branch, extra);
+        var books = await _scene.BalancesAsync();
+        Assert.Equal((balance, held), (books.Of(Committee.Id, FundSource.Dues), -books.On(FundAccount.HeldForCentre)));
+        Assert.Equal(held > 0, (await _scene.Funds.Read(Committee.Finance, Committee.Id))!.Books!.Givers is ["顾心萱"]);
+        Assert.Equal(held > 0 ? null : Rulebook.FundsNothing, (await MakeAsync(Committee, new(NewId(), FundKind.Centre))).Refusal);
+    }
+
+    [Fact]
+    public async Task No_source_pays_for_another_or_goes_below_zero_when_two_spend_at_once()
+    {
+        await PayersAsync(1, Branch);
+        await IncomeAsync(Branch, 100_00);
+        Assert.Equal(Rulebook.FundsShort, (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal);
+        Assert.Equal(Rulebook.FundsPurpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.Activities })).Refusal);
+        Outcome[] both = [await MakeAsync(Branch, Spending(60_00)), await MakeAsync(Branch, Spending(60_00))];
+        var signed = await Task.WhenAll(both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result))));
+        Assert.Equal(Rulebook.FundsShort, Assert.Single(signed, static it => it is not null));
+        Assert.Equal(40_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+
+        var reversal = new MakeFundEntry(NewId(), FundKind.Reverse, Memo: "记错", Subject: both[Array.IndexOf(signed, null)].Result);
+        await _scene.EnterAsync(Branch, reversal);
+        Assert.Equal(Rulebook.FundsTwice, (await MakeAsync(Branch, reversal with { RequestId = NewId() })).Refusal);
+        Assert.Equal(100_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+    }
+
+    [Fact]
+    public async Task Spending_needs_a_decision_a_document_and_a_second_person_even_for_who_holds_both_posts()
+    {
+        await IncomeAsync(Branch, 100_00);
+        foreach (var lacking in new[] { Spending(1) with { DecidedOn = null }, Spending(1) with { Document = " " }, Spending(1) with { Minutes = "g-unsigned" } })
+        {
+            Assert.Equal(Rulebook.FundsDecision, (await MakeAsync(Branch, lacking)).Refusal);
+        }
+
+        var both = await _scene.OfficerAsync(Branch.Id, Role.Deputy, Role.Finance);
+        var entry = (await MakeAsync(Branch with { Finance = both }, Spending(1))).Result;
+        Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(both, entry));
+        Done(await _scene.SignAsync(Branch.Secretary, entry));
+    }
+
+    [Fact]
+    public async Task Of_an_allocation_of_1300000_with_420000_spent_880000_are_left()
+    {
+        await IncomeAsync(Committee, 1_300_000_00);
+        Assert.Equal(Rulebook.FundsLevel, (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal);
+        var asked = await MakeAsync(Branch, Spending(1_300_000_00) with { Kind = FundKind.Ask });
+        var allocation = await _scene.EnterAsync(Committee, Spending(1_300_000_00) with { Kind = FundKind.Allocate, Target = Branch.Id, Subject = asked.Result });
+        Assert.Equal(Rulebook.FundsShort, (await MakeAsync(Branch, Spending(1))).Refusal);
+        _scene.SetClock("2026-07-11");
+        foreach (var side in new[] { Committee, Branch })
+        {
+            Assert.True(Assert.Single((await _scene.Funds.Entries(side.Secretary, side.Id, 0))!.Items, static it => it.Entry.State != FundState.Done).Late);
+        }
+
+        Done(await _scene.SignAsync(Branch.Secretary, allocation, FundState.InTransit));
+        Assert.Equal(Rulebook.FundsEarmarked, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Awards })).Refusal);
+        await _scene.EnterAsync(Branch, Spending(420_000_00) with { Subject = allocation });
+        var shown = Assert.Single((await _scene.Funds.Read(Branch.Secretary, Branch.Id))!.Allocations);
+        Assert.Equal((1_300_000_00, 420_000_00, 880_000_00), (shown.Fen, shown.Spent, shown.Left));
+    }
+
+    [Fact]
+    public async Task A_branch_that_paid_in_3600_gets_back_3600_once_and_720_go_up()
+    {
+        await PayersAsync(6, Branch, extra: 550_00);
+        await IncomeAsync(Committee, 1_000_00, FundSource.Dues);
+        _scene.SetClock("2027-01-15");
+        Done(await _scene.SignAsync(_scene.Root.Finance, await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit)), FundState.InTransit));
+        var back = new MakeFundEntry(NewId(), FundKind.Return, Target: Branch.Id, Percent: 100);
+        Done(await _scene.SignAsync(Branch.Secretary, await _scene.EnterAsync(Committee, back), FundState.InTransit));
+        Assert.Equal(Rulebook.FundsTwice, (await MakeAsync(Committee, back with { RequestId = NewId() })).Refusal);
+        Assert.Equal((3_600_00, 720_00), ((await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Dues), (await _scene.BalancesAsync(_scene.Root)).Of(_scene.Root.Id, FundSource.Dues)));
+    }
+
+    [Fact]
+    public async Task Pre_tax_money_shows_how_much_of_one_percent_of_wages_is_used()
+    {
+        await _scene.EnterAsync(Committee, new(NewId(), FundKind.Wages, Fen: 2_000_000_00));
+        await IncomeAsync(Branch, 9_000_00, FundSource.PreTax);
+        await _scene.EnterAsync(Branch, Spending(5_000_00) with { Source = FundSource.PreTax });
+        Assert.True(await _scene.Funds.Read(Committee.Finance, Committee.Id) is { PreTaxLimit: 20_000_00, PreTaxUsed: 5_000_00 });
+    }
+
+    [Fact]
+    public async Task A_handover_is_signed_by_both_finance_officers()
+    {
+        var handover = (await MakeAsync(Committee, new(NewId(), FundKind.Handover))).Result;
+        Assert.Equal((Rulebook.FundsSigner, Rulebook.FundsSigner), (await _scene.SignAsync(Committee.Finance, handover), await _scene.SignAsync(Committee.Secretary, handover)));
+        Done(await _scene.SignAsync(await _scene.OfficerAsync(Committee.Id, Role.Finance), handover));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_merged_or_moved_branch_takes_its_balances_and_open_months_along(bool merged)
+    {
+        var ((west, other), member, tree) = (await WestAsync(), await _scene.MemberAsync(), _scene.Get<TreeService>());
+        await IncomeAsync(Branch, 100_00);
+        await PayersAsync(1, Branch);
+        Done((await (merged ? tree.Merge(_scene.Root.Secretary, Branch.Id, new(NewId(), other.Id)) : tree.Move(_scene.Root.Secretary, Branch.Id, new(NewId(), west.Id)))).Refusal);
+        await _scene.Get<BranchMoves>().Follow();
+        await _scene.CashAsync(member, at: west);
+        var (left, joined, now) = (await _scene.BalancesAsync(), await _scene.BalancesAsync(west), merged ? other.Id : Branch.Id);
+        Assert.Equal((0, 50_00), (left.Of(Branch.Id, FundSource.Company), left.On(FundAccount.Cash, Committee.Id)));
+        Assert.Equal((100_00, 50_00), (joined.Of(now, FundSource.Company), joined.DuesOf(2026, it => it == now)));
+    }
+
+    [Fact]
+    public async Task Closed_months_are_chained_and_December_carries_the_balances_over_and_makes_the_report()
+    {
+        var (closing, member) = (_scene.Get<Closing>(), await _scene.MemberAsync());
+        await PayersAsync(5, Branch);
+        await _scene.EnterAsync(Committee, Spending(80_00) with { Source = FundSource.Dues });
+        Assert.Equal(Rulebook.FundsMonth, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 250_00)));
+        _scene.SetClock("2027-01-05");
+        Assert.Equal(Rulebook.FundsCash, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 249_99)));
+        var before = "";
+        for (var month = June; month.Year == 2026; month = month.AddMonths(1))
+        {
+            Assert.Empty((await _scene.Funds.Report(member, Branch.Id, 2026))!.Reports);
+            Done(await closing.Close(Committee.Finance, Committee.Id, new(NewId(), month, 250_00)));
+            var file = (await closing.File(Committee.Finance, Committee.Id, month))!;
+            Assert.Contains($"\"{before}\"]", Encoding.UTF8.GetString(file), StringComparison.Ordinal);
+            before = Convert.ToHexStringLower(SHA256.HashData(file));
+        }
+
+        Assert.True((await _scene.Funds.Report(member, Branch.Id, null)) is
+        {
+            Year: 2026, PresentBy: { Month: 3, Day: 31 }, Reports: [_, { Members: 6, Paid: 5, Sources: [{ Opening: 0, Income: 250_00, Use: 80_00, Closing: 170_00 }, ..] }],
+        });
+        var books = await _scene.BalancesAsync();
+        Assert.Equal((170_00, -170_00, 0), (books.Report(Committee.Id, FundSource.Dues, 2027).Opening, books.On(FundAccount.Surplus), books.On(FundAccount.Dues)));
+    }
+
+    private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);
+
+    private Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.Get<FundService>().Make(at.Finance, at.Id, entry);
+
+    private Task<string> IncomeAsync(DuesUnit at, long fen, FundSource source = FundSource.Company) => _scene.EnterAsync(at, new(NewId(), FundKind.Income, source, FundAccount.Other, fen));
+}

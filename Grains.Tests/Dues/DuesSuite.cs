@@ -1,0 +1,259 @@
+using Grains.Cards;
+using Grains.Commands;
+using Grains.Dues;
+using Grains.Funds;
+using Grains.Organisation;
+using Grains.Organisation.Tree;
+using Grains.Payments;
+using Grains.Rules;
+using Grains.Tests.Relations;
+using Grains.Tests.Transfers;
+using Grains.Time;
+using static Testing.DuesScene;
+
+namespace Grains.Tests.Dues;
+
+public sealed class SqliteDuesTests(SqliteGrains hub) : DuesSuite(hub), IClassFixture<SqliteGrains>;
+
+public sealed class PostgresDuesTests(PostgresGrains hub) : DuesSuite(hub), IClassFixture<PostgresGrains>;
+
+/// <summary>Dues and funds without a provider. This part: whose month it is, bases, and who sees what. Amounts are written as yuan_fen.</summary>
+public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
+{
+    private readonly DuesScene _scene = new(hub.Services, hub.Clock);
+
+    private DuesUnit Branch => _scene.Branch;
+
+    private DuesUnit Committee => _scene.Committee;
+
+    public Task InitializeAsync() => _scene.SetAsync();
+
+    public async Task DisposeAsync() => Assert.Empty(await LedgerCheck.FaultsAsync(hub.Database));
+
+    [Fact]
+    public async Task After_a_transfer_on_15_June_June_is_the_sources_and_July_the_targets_even_if_paid_ahead()
+    {
+        var (west, target) = await WestAsync();
+        var (late, early) = (await _scene.MemberAsync(), await _scene.MemberAsync());
+        await _scene.CashAsync(early, 150_00, June.AddMonths(2));
+        _scene.SetClock("2026-06-15");
+        await ChangeAsync(late, target.Id);
+        await ChangeAsync(early, target.Id);
+        await _scene.OnAsync("2026-07-02");
+        Assert.Equal(("一支部", "二支部"), ((await _scene.MonthAsync(late, 6)).Branch, (await _scene.MonthAsync(late, 7)).Branch));
+
+        await _scene.CashAsync(late, 100_00, June.AddMonths(1), target);
+        var (source, other) = (await _scene.BalancesAsync(), await _scene.BalancesAsync(west));
+        Assert.Equal((100_00, 150_00), (source.DuesOf(2026), other.DuesOf(2026)));
+        Assert.Equal((-100_00, -50_00), (source.On(FundAccount.HeldForBooks, west.Id), other.On(FundAccount.HeldForBooks, Committee.Id)));
+    }
+
+    [Fact]
+    public async Task Admitted_on_30_June_and_approved_on_20_August_owes_June_to_August_by_30_September()
+    {
+        var member = await _scene.MemberAsync(null, category: Category.Candidate, relation: Relation.Unknown);
+        await _scene.OnAsync("2026-08-20");
+        Assert.Empty((await _scene.Dues.Own(member)).Months);
+        Done(await _scene.Get<Development.DevelopmentService>().Take(
+            Committee.Secretary, member.Member, new(NewId(), Development.DevelopmentStep.Admitted, new DateOnly(2026, 6, 30), "支部大会决议", "", 0)));
+        await _scene.BaseAsync(member, 5_000_00, June);
+        Assert.Equal([6, 7, 8], (await _scene.Dues.Own(member)).Months.Where(static it => it is { State: DuesState.Due, Fen: 50_00, Due: { Month: 9, Day: 30 } }).Select(static it => it.Month.Month));
+    }
+
+    [Fact]
+    public async Task Without_a_base_a_month_is_neither_zero_nor_overdue_and_is_due_the_month_after_it_is_priced()
+    {
+        var member = await _scene.MemberAsync(null);
+        await _scene.OnAsync("2026-09-05");
+        Assert.True(await _scene.MonthAsync(member) is { State: DuesState.Unpriced, Fen: null, Due: null });
+        Assert.Equal(June, (await _scene.Dues.Own(member)).Months[0].Month);
+        Assert.Equal(1, (await _scene.WorklistAsync(Branch.Finance)).MissingBases);
+
+        var proposal = await AskAsync(member, new(NewId(), DuesRequestKind.Base, June, Income: IncomeKind.Monthly, Fen: 5_000_00));
+        Assert.Equal(Rulebook.NotFound, await DecideAsync(Branch.Secretary, proposal));
+        Done(await DecideAsync(Branch.Finance, proposal));
+        Assert.True(await _scene.MonthAsync(member) is { State: DuesState.Due, Fen: 50_00, Due: { Month: 10, Day: 31 } });
+        Assert.Contains((await _scene.Dues.Own(member)).Notices, static it => it.Kind == DuesNoticeKind.Base);
+    }
+
+    [Theory]
+    [InlineData(6_000_00, 130_00, 90_00)]
+    [InlineData(4_000_00, 30_00, 40_00)]
+    [InlineData(3_000_00, 0, 0)]
+    public async Task A_correction_reprices_unpaid_months_and_puts_the_difference_of_paid_ones_on_the_next_bill(long pay, long july, long august)
+    {
+        var member = await _scene.MemberAsync();
+        await _scene.CashAsync(member);
+        await _scene.OnAsync("2026-07-02");
+        await _scene.BaseAsync(member, pay, June);
+        await _scene.CashAsync(member, july, June.AddMonths(1));
+        var dues = await _scene.Dues.Own(member);
+        Assert.Equal((DuesState.Paid, DuesState.Paid, august), (dues.Months[0].State, dues.Months[1].State, dues.Bills[0].Fen));
+    }
+
+    [Fact]
+    public async Task A_policy_starts_in_a_coming_month_and_each_month_keeps_the_version_that_priced_it()
+    {
+        var (member, policies) = (await _scene.MemberAsync(), _scene.Get<DuesPolicies>());
+        await _scene.BaseAsync(member, 0, June, IncomeKind.Farmer);
+        var next = DuesPolicy.Regulation with { Version = 1, Since = June.AddMonths(1), FarmerFen = 1_00 };
+        Assert.Equal(Rulebook.PolicyOnly, await policies.Set(Committee.Secretary, new(NewId(), next)));
+        Assert.Equal(Rulebook.DuesPolicy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { Since = June.AddDays(20) })));
+        Done(await policies.Set(_scene.Root.Secretary, new(NewId(), next)));
+        await _scene.OnAsync("2026-07-02");
+        var dues = await _scene.Dues.Own(member);
+        Assert.Equal([(20, 0), (1_00, 1)], dues.Months[..2].Select(static it => ((int)it.Fen!, it.Policy)));
+        Assert.Contains(dues.Notices, static it => it.Kind == DuesNoticeKind.Amount);
+    }
+
+    [Fact]
+    public async Task A_guest_pays_the_host_by_their_own_base_and_the_books_settle_it()
+    {
+        var (west, host) = await WestAsync();
+        var (member, card, cards) = (await _scene.MemberAsync(), Town.NewId("c-"), _scene.Get<CardService>());
+        Assert.Equal(Rulebook.NotFound, (await _scene.Dues.Look(host.Finance, member.Member)).Item1);
+        Done(await cards.Ask(member, new(NewId(), card, host.Id, June.AddMonths(3))));
+        Done(await cards.Give(Branch.Secretary, card, new(NewId())));
+        Assert.Empty((await _scene.Dues.Look(host.Finance, member.Member)).Item2!.Bases);
+        await _scene.CashAsync(member, at: host);
+        Assert.Equal(Rulebook.DuesNothing, await _scene.Dues.TakeCash(host.Finance, member.Member, new(NewId(), June, 50_00)));
+        Assert.Equal("二支部", Assert.Single((await _scene.Dues.Own(member)).Receipts).Branch);
+        Assert.True(Assert.Single(await cards.Months((await cards.Open(member, card))!, hub.Clock.Now())).Paid);
+
+        Done(await _scene.SignAsync(Committee.Finance, await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: Committee.Id)), FundState.InTransit));
+        var home = await _scene.BalancesAsync();
+        Assert.Equal((50_00, 50_00, 0, 0), (home.DuesOf(2026), home.On(FundAccount.Bank), home.On(FundAccount.InTransit), (await _scene.BalancesAsync(west)).On(FundAccount.HeldForBooks)));
+    }
+
+    [Fact]
+    public async Task A_host_keeps_the_dues_of_a_guest_from_outside_and_other_unregistered_members_pay_elsewhere()
+    {
+        var guest = await _scene.MemberAsync(relation: Relation.ActivityCard);
+        await _scene.OnAsync("2026-08-02");
+        Assert.Equal(DuesState.Due, (await _scene.MonthAsync(guest)).State);
+        Assert.Equal(Rulebook.DuesChannel, (await _scene.Dues.Pay(guest, new(PayChannel.WeChat, June, 50_00), "")).Item1);
+        await _scene.CashAsync(guest);
+        Assert.Equal(50_00, (await _scene.BalancesAsync()).DuesOf(2026));
+        Assert.True(await _scene.Dues.Own(await _scene.MemberAsync(relation: Relation.Pocket)) is { Elsewhere: true, Months: [] });
+    }
+
+    [Fact]
+    public async Task A_file_of_bases_is_imported_whole_or_not_at_all_and_a_second_time_changes_nothing()
+    {
+        var member = await _scene.MemberAsync(null);
+        var (twin, _) = (await _scene.MemberAsync(null, name: "王芳"), await _scene.MemberAsync(null, name: "王芳"));
+        var stranger = await _scene.MemberAsync(null, (await WestAsync()).Branch);
+        const string Path = "市委/东区党委/一支部";
+        var good = $"登记号码,组织路径,姓名,类别,基数,起始月份,奖金\n,{Path},顾心萱,,\"5,000元\",2026-06,9\n{await NumberAsync(twin)},,,个体,12000/9000/6000,2026年6月\n";
+        var bad = await ImportAsync(
+            $"{good},{Path},顾心萱,,\"5,000.005\",2026-07\n,{Path},顾心萱,,-1,2026-08\n3.30106201107E+18,,,,1,2026-06\n,{Path},王芳,,1,2026-06\n{await NumberAsync(stranger)},,,,1,2026-06");
+        Assert.Equal([4, 5, 6, 7, 8], bad.Problems.Select(static it => it.Line));
+        Assert.Contains("请把该列设为文本", bad.Problems[2].Zh, StringComparison.Ordinal);
+        Assert.True(await ImportAsync(good, write: false) is { People: 2, Fen: 14_000_00, Imported: false });
+        Assert.Null((await _scene.MonthAsync(member)).Fen);
+
+        await ImportAsync(good);
+        _scene.SetClock("2026-06-11");
+        await ImportAsync(good);
+        Assert.Equal((50_00, 135_00), ((await _scene.MonthAsync(member)).Fen, (await _scene.MonthAsync(twin)).Fen));
+        Assert.Single((await _scene.Dues.Own(member)).Notices);
+
+        Task<string?> NumberAsync(Actor it) => hub.Database.First<string>($"select number from member where id = {it.Member}");
+
+        async Task<BaseImport> ImportAsync(string csv, bool write = true)
+        {
+            var bases = _scene.Get<BaseService>();
+            return (await bases.Import(Committee.Finance, (await bases.People(Committee.Finance, Committee.Id))!, RosterTable.Of(csv).Rows, write)).Item2!;
+        }
+    }
+
+    [Fact]
+    public async Task Only_the_finance_officer_of_the_books_sees_a_base_and_the_member_is_notified_of_each_look()
+    {
+        var member = await _scene.MemberAsync();
+        foreach (var other in new[] { Branch.Secretary, Committee.Secretary, _scene.Root.Finance, await _scene.MemberAsync(null, category: Category.Guest, roles: Role.Finance) })
+        {
+            Assert.Equal((Rulebook.NotFound, null), await _scene.Dues.Look(other, member.Member));
+        }
+
+        Assert.Equal(5_000_00, Assert.Single((await _scene.Dues.Look(Committee.Finance, member.Member)).Item2!.Bases).Fen);
+        Assert.Single((await _scene.Dues.Own(member)).Notices, static it => it is { Kind: DuesNoticeKind.Look, Officer: "Finance" });
+    }
+
+    [Fact]
+    public async Task Books_without_a_finance_officer_are_served_by_the_nearest_one_above()
+    {
+        var member = await _scene.MemberAsync();
+        await ChangeAsync(Committee.Finance, Committee.Id, Category.Guest);
+        await _scene.CashAsync(member, at: _scene.Root);
+        Assert.Equal([_scene.Root.Id, Committee.Id], (await _scene.Funds.Desks(_scene.Root.Finance)).Select(static it => it.Id));
+        Assert.Equal(50_00, (await _scene.BalancesAsync()).On(FundAccount.Cash));
+    }
+
+    [Fact]
+    public async Task The_post_of_finance_officer_does_not_open_the_tree()
+    {
+        var tree = _scene.Get<TreeQueries>();
+        Assert.NotNull(await tree.Seen(Committee.Secretary, Branch.Id));
+        Assert.Null(await tree.Seen(Committee.Finance, Branch.Id));
+    }
+
+    [Fact]
+    public async Task A_sum_over_fewer_than_five_payers_can_be_neither_read_nor_found_by_subtraction()
+    {
+        await PayersAsync(3, Branch);
+        Assert.Equal([null, null], await SumsAsync());
+        Assert.Null((await _scene.Funds.Read(Committee.Secretary, Committee.Id))!.Balances[0].Dues);
+        Assert.DoesNotContain((await _scene.Funds.Report(Committee.Secretary, Committee.Id, 2026))!.Reports[0].Sources, static it => it.Source == FundSource.Dues);
+
+        var large = await _scene.UnitAsync(Committee, name: "二支部");
+        await PayersAsync(5, large);
+        Assert.Equal([400_00, null, null], await SumsAsync());
+        Assert.Null(await _scene.Get<DuesDesk>().Read(Committee.Secretary, large.Id, June));
+        await PayersAsync(2, Branch);
+        Assert.Equal([500_00, 250_00, 250_00], await SumsAsync());
+
+        async Task<IEnumerable<long?>> SumsAsync() => (await _scene.Get<DuesDesk>().Read(Committee.Secretary, Committee.Id, June))!.Sums.Select(static it => it.Fen);
+    }
+
+    [Fact]
+    public async Task A_secretary_does_not_see_the_sum_grow_by_what_one_named_latecomer_pays()
+    {
+        var late = await _scene.MemberAsync();
+        await PayersAsync(5, Branch);
+        _scene.SetClock("2026-07-01");
+        Assert.Null((await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Fen);
+        await _scene.CashAsync(late);
+        Assert.Equal(300_00, (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Fen);
+    }
+
+    [Fact]
+    public async Task A_base_is_deleted_three_years_after_it_was_replaced()
+    {
+        _scene.SetClock("2023-06-10");
+        var member = await _scene.MemberAsync(null);
+        await _scene.BaseAsync(member, 3_000_00, June.AddYears(-3));
+        await _scene.BaseAsync(member, 5_000_00, June.AddYears(-3).AddMonths(1));
+        await _scene.OnAsync("2026-06-30");
+        Assert.Equal(2, (await _scene.Dues.Look(Branch.Finance, member.Member)).Item2!.Bases.Count);
+        await _scene.OnAsync("2026-07-01");
+        Assert.Equal(5_000_00, Assert.Single((await _scene.Dues.Look(Branch.Finance, member.Member)).Item2!.Bases).Fen);
+    }
+
+    private async Task PayersAsync(int count, DuesUnit at, long extra = 0)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            await _scene.CashAsync(await _scene.MemberAsync(at: at), 50_00 + extra, extra: extra);
+        }
+    }
+
+    private async Task<(DuesUnit Committee, DuesUnit Branch)> WestAsync()
+    {
+        var west = await _scene.UnitAsync(_scene.Root, NodeKind.Committee, "西区党委");
+        return (west, await _scene.UnitAsync(west, name: "二支部"));
+    }
+
+    private async Task ChangeAsync(Actor member, string node, Category category = Category.Full) => Done(await _scene.Get<CommandRunner>().Run(
+        new Changes().Write(new StandingChange(member.Member, 0, node, category, Relation.Registered, hub.Clock.Now(), "transfer", "", ""))));
+}

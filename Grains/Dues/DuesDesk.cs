@@ -1,0 +1,157 @@
+using Dapper;
+using Grains.Desks;
+using Grains.Funds;
+using Grains.Organisation;
+using Grains.Payments;
+using Grains.Rules;
+using Grains.Time;
+using Storage;
+using Storage.Queries;
+
+namespace Grains.Dues;
+
+public enum PayerFilter { All, Unpaid, Paid, Unpriced, Arrears }
+
+/// <summary>A name in a list. Lists never hold amounts.</summary>
+/// <param name="Overdue">How many months are overdue.</param>
+[method: ExplicitConstructor]
+public sealed record PayerLine(string Member, string Name, string Branch, int Overdue);
+
+/// <summary>Fifty lines.</summary>
+/// <param name="Next">The number of the next page, if there is one.</param>
+public sealed record MoneyPage<T>(IReadOnlyList<T> Items, int? Next);
+
+internal static class MoneyPages
+{
+    public static Sql Limit(int page) => $"limit {Paging.Default + 1} offset {Math.Max(0L, page) * Paging.Default}";
+
+    public static MoneyPage<T> ToPage<T>(this IReadOnlyList<T> rows, int page) => new([.. rows.Take(Paging.Default)], rows.Count > Paging.Default ? Math.Max(0, page) + 1 : null);
+}
+
+/// <summary>Money that arrived with another amount than was ordered, or without an order.</summary>
+[method: ExplicitConstructor]
+public sealed record UnmatchedPayment(string Id, string Books, PayChannel Channel, long Fen, long Paid, DateTimeOffset PaidAt);
+
+[method: ExplicitConstructor]
+public sealed record UnbankedCash(string Node, string Name, DateTimeOffset Since);
+
+/// <summary>What waits for an officer. A secretary gets only the requests.</summary>
+public sealed record DuesWorklist(
+    IReadOnlyList<DuesRequest> Requests, int MissingBases, IReadOnlyList<UnmatchedPayment> Unmatched, IReadOnlyList<StatementLine> Lines,
+    IReadOnlyList<UnbankedCash> Cash, IReadOnlyList<DuesRefund> Refunds);
+
+public sealed record DuesDeskView(DateOnly Month, DuesWorklist Worklist, IReadOnlyList<DuesSum> Sums);
+
+/// <summary>What officers see of dues: the worklist, names without amounts, and sums without names.</summary>
+public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+{
+    public const string Place = "arrears";
+    public const string Path = "/org/dues?tab=arrears";
+    private const int CashDays = 7;
+
+    private DateOnly Today => calendar.DateOf(clock.Now());
+
+    /// <summary>A secretary reads it only at their own organisation: asking for those below one by one would undo what the sums withhold.</summary>
+    public async Task<DuesDeskView?> Read(Actor by, string id, DateOnly? month)
+    {
+        var rights = await directory.RightsOf(by);
+        if (rights.Map.Find(id) is not { DissolvedAt: null } node
+            || !(rights.Leads(id) || rights.Serves(id) || (Rights.AskOperator(by) is null && node.Parent is null && Rights.IsOfficerOf(by, node.Path))))
+        {
+            return null;
+        }
+
+        var first = (month ?? Today).FirstOfMonth();
+        var own = await database.Query<DuesSum>($"""
+            select node, count(*) as members, count(receipt) as paid, count(*) - count(case when receipt is null and due < {Today} then 1 end) as settled, cast(sum(paid) as bigint) as fen
+            from dues_month where month = {first} and node in {rights.Map.Downwards(node).Select(static it => it.Id).ToArray()} group by node
+            """);
+        var sums = DuesSums.Of(rights.Map, node, own.ToLookup(static it => (string?)it.Node));
+        // A secretary knows who is overdue. If they are few, the gap to a full month would be their dues.
+        if (rights.Leads(id) && !rights.Serves(id) && own.Any(it => it.Node == id && it.Members - it.Settled is > 0 and < DuesSums.PayersLeast))
+        {
+            sums[0] = sums[0] with { Fen = null };
+        }
+
+        return new DuesDeskView(first, await Worklist(rights, node), sums);
+    }
+
+    /// <summary>A secretary sees only who is overdue in their own branch.</summary>
+    public async Task<MoneyPage<PayerLine>?> Payers(Actor by, string id, PayerFilter filter, DateOnly? month, string? name, int page)
+    {
+        var rights = await directory.RightsOf(by);
+        if (!rights.Serves(id) && !(rights.Leads(id) && filter == PayerFilter.Arrears))
+        {
+            return null;
+        }
+
+        var nodes = rights.Serves(id) ? rights.ServedBelow(rights.Map.Branch(id)!) : [id];
+        var first = (month ?? Today).FirstOfMonth();
+        Sql overdue = $"receipt is null and due < {Today}";
+        Sql which = filter switch
+        {
+            PayerFilter.Paid => (Sql)$"month = {first} and receipt is not null",
+            PayerFilter.Unpaid => (Sql)$"month = {first} and receipt is null and fen > 0",
+            PayerFilter.Unpriced => (Sql)$"receipt is null and due is null and fen is null",
+            _ => overdue,
+        };
+        Sql everybody = $"""
+            select id from member where node in {nodes} and relation in ('Registered', 'ActivityCard')
+            union select member from membership where node in {nodes} and kind = {MembershipKind.Card} and until is null
+            """;
+        Sql some = $"select member from dues_month where node in {nodes} and {which}";
+        var word = name?.Trim() ?? "";
+        return (await database.Query<PayerLine>($"""
+            select m.id as member, m.name, n.name as branch, (select count(*) from dues_month where member = m.id and node || '' in {nodes} and {overdue}) as overdue
+            from member m join node n on n.id = m.node
+            where m.id in ({(filter == PayerFilter.All ? everybody : some)}) and m.category in ('Full', 'Probationary', 'Disciplined')
+                and ({word} = '' or replace(m.name, {word}, '') <> m.name)
+            order by n.name, m.name, m.id {MoneyPages.Limit(page)}
+            """)).ToPage(page);
+    }
+
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var (rights, matters) = (await directory.RightsOf(officer), new List<Matter>());
+        foreach (var node in rights.Desks.Where(_ => rights.Map.FirstMonth is not null))
+        {
+            var list = await Worklist(rights, node);
+            DateTimeOffset[] since =
+            [
+                .. list.Requests.Select(static it => it.At), .. list.Unmatched.Select(static it => it.PaidAt), .. list.Cash.Select(static it => it.Since),
+                .. list.Refunds.Select(static it => it.At), .. list.Lines.Select(it => calendar.At(it.Day, TimeOnly.MinValue)),
+                .. Enumerable.Repeat(calendar.At(Today.FirstOfMonth(), TimeOnly.MinValue), Math.Min(1, list.MissingBases)),
+            ];
+            matters.AddRange(since.Select(at => new Matter(MatterKind.Dues, node.Id, null, at, null)));
+        }
+
+        return matters;
+    }
+
+    private async Task<DuesWorklist> Worklist(FundRights rights, BooksNode node)
+    {
+        var served = rights.Serves(node.Id) ? rights.ServedBelow(node) : [];
+        var requests = (await database.Query<DuesRequest>($"""
+            select r.*, m.name from dues_request r join member m on m.id = r.member
+            where r.decided_at is null and (r.desk = {node.Id} and r.kind <> 'Base' or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
+            """)).Where(it => DuesRequests.MayDecide(rights, it))
+            // What a member writes about a base is shown only with a recorded look.
+            .Select(static it => it.Kind == DuesRequestKind.Base ? it with { Note = "" } : it).ToList();
+        return served.Length == 0 ? new DuesWorklist(requests, 0, [], [], [], []) : new DuesWorklist(
+            requests,
+            await database.First<int>($"select count(distinct member) from dues_month where node in {served} and receipt is null and due is null and fen is null"),
+            await database.Query<UnmatchedPayment>($"""
+                select id, books, channel, fen, paid, paid_at from dues_order
+                where books in {served} and state in ('Open', 'Unmatched') and state <> 'Open' order by paid_at limit {Paging.Default}
+                """),
+            await database.Query<StatementLine>($"select * from statement_line where books in {served} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"),
+            await database.Query<UnbankedCash>($"""
+                select node, max(branch) as name, min(at) as since from dues_receipt
+                where node in {served} and channel = 'Cash' and banked_at is null and voided_at is null group by node having min(at) <= {clock.Now().AddDays(-CashDays)}
+                """),
+            await database.Query<DuesRefund>($"""
+                select r.id, o.channel, r.fen, r.at from dues_refund r cross join dues_order o
+                where o.id = r.payment and r.next_at is not null and r.tries >= {Refunds.StuckAfter} and o.books in {served} order by r.at limit {Paging.Default}
+                """));
+    }
+}

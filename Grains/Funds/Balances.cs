@@ -1,0 +1,65 @@
+using Dapper;
+using Storage;
+
+namespace Grains.Funds;
+
+[method: ExplicitConstructor]
+public sealed record LedgerTotal(string Holder, FundSource Source, FundAccount Account, string Node, int Year, YearPhase Phase, long Fen);
+
+public sealed record AccountSum(FundAccount Account, long Fen);
+
+/// <summary>A source's year: opening + income − use = closing.</summary>
+public sealed record SourceReport(FundSource Source, long Opening, long Income, long Use, long Closing, AccountSum[] Incomes, AccountSum[] Uses);
+
+/// <summary>The balances of one set of books. Every screen, export and limit gets its figures here.</summary>
+public sealed class Balances(string books, IReadOnlyList<LedgerTotal> totals)
+{
+    private readonly ILookup<(string Holder, FundSource Source), LedgerTotal> _funds =
+        totals.Where(static it => IsFund(it.Account)).ToLookup(static it => (it.Holder, it.Source));
+
+    public IReadOnlyList<LedgerTotal> Totals => totals;
+
+    public static async Task<Balances> Read(HubDatabase database, string books) =>
+        new(books, await database.Query<LedgerTotal>($"select holder, source, account, node, year, phase, fen from ledger_total where books = {books}"));
+
+    /// <summary>Surplus, income and use make up a balance. What is held for others does not.</summary>
+    public static bool IsFund(FundAccount account) => account >= FundAccount.Surplus;
+
+    public static bool IsUse(FundAccount account) => account >= FundAccount.Training;
+
+    /// <summary>What an organisation can spend from a source, now or at the end of a year.</summary>
+    public long Of(string holder, FundSource source, int year = int.MaxValue) => -_funds[(holder, source)].Where(it => it.Year <= year).Sum(static it => it.Fen);
+
+    /// <summary>Debits less credits.</summary>
+    public long On(FundAccount account, string? node = null) => totals.Where(it => it.Account == account && (node is null || it.Node == node)).Sum(static it => it.Fen);
+
+    /// <summary>Dues received in a year, less refunds.</summary>
+    public long DuesOf(int year, Func<string, bool>? branches = null) =>
+        -totals.Where(it => it is { Account: FundAccount.Dues, Phase: YearPhase.Running } && it.Year == year && branches?.Invoke(it.Node) != false).Sum(static it => it.Fen);
+
+    /// <summary>What the committee and its branches spent from a source in a year. Money passed between levels is not spent.</summary>
+    public long Spent(FundSource source, int year) =>
+        totals.Where(it => (it.Source, it.Year, it.Phase) == (source, year, YearPhase.Running) && IsUse(it.Account) && it.Account < FundAccount.Remitted).Sum(static it => it.Fen);
+
+    public SourceReport Report(string holder, FundSource source, int year)
+    {
+        var own = _funds[(holder, source)].Where(it => it.Year == year).ToLookup(static it => it.Phase);
+        var sums = own[YearPhase.Running].GroupBy(static it => it.Account, static (account, same) => new AccountSum(account, same.Sum(static it => it.Fen) * (IsUse(account) ? 1 : -1)))
+            .Where(static it => it.Fen != 0).OrderBy(static it => it.Account).ToLookup(static it => IsUse(it.Account));
+        return new SourceReport(
+            source, Of(holder, source, year - 1) - own[YearPhase.Opening].Sum(static it => it.Fen), sums[false].Sum(static it => it.Fen), sums[true].Sum(static it => it.Fen),
+            Of(holder, source, year), [.. sums[false]], [.. sums[true]]);
+    }
+
+    /// <summary>Follows a voucher: the commit fails if the balance is then below zero.</summary>
+    public Changes StaysCovered(string holder, FundSource source) => Guard(
+        $"holder = {holder} and source = {source} and account in ({Enum.GetValues<FundAccount>().Where(IsFund).Select(static it => (Sql)$"{it}").Aggregate(static (a, b) => $"{a}, {b}")})",
+        $"<= 0");
+
+    /// <summary>Precedes a voucher that empties an account: the commit fails if the account has changed since it was read.</summary>
+    public Changes Unchanged(FundAccount account, string node) => Guard($"account = {account} and node = {node}", $"= {On(account, node)}");
+
+    private Changes Guard(Sql which, Sql holds) => new Changes().Must($"""
+        update books set open_month = open_month where node = {books} and (select coalesce(sum(fen), 0) from ledger_total where books = {books} and {which}) {holds}
+        """);
+}

@@ -1,0 +1,49 @@
+using Dapper;
+using Grains.Payments;
+using Storage;
+
+namespace Grains.Funds;
+
+/// <summary>An amount under an organisation's name.</summary>
+public sealed record NodeAmount(string Node, string Name, FundSource Source, long Fen);
+
+/// <summary>One set of books as a command or a page reads it.</summary>
+internal sealed record BooksState(BooksMap Map, string Id, DateOnly FirstMonth, DateOnly OpenMonth, long Version, Balances Balances)
+{
+    public int[] ClosedYears => [.. Enumerable.Range(FirstMonth.Year, OpenMonth.Year - FirstMonth.Year)];
+
+    /// <summary>The books that hold this organisation's balances; null if they are not open.</summary>
+    public static async Task<BooksState?> Read(HubDatabase database, BooksMap map, string node) => map.Books(node) is { } books ? await ReadOwn(database, map, books.Id) : null;
+
+    public static async Task<BooksState> ReadOwn(HubDatabase database, BooksMap map, string books)
+    {
+        var row = (await database.First<Row>($"select first_month, open_month, version from books where node = {books}"))!;
+        return new BooksState(map, books, row.FirstMonth, row.OpenMonth, row.Version, await Balances.Read(database, books));
+    }
+
+    /// <summary>Puts officers' changes in order: of two decided on the same state, the second is decided again.</summary>
+    public Changes Claim() => new Changes().Must($"update books set version = version + 1 where node = {Id} and version = {Version}");
+
+    /// <summary>What goes up for a year. Returns to branches do not reduce it.</summary>
+    public long Remittance(int year) => Money.Share(Balances.DuesOf(year), Map.PolicyOf(new DateOnly(year + 1, 1, 1)).RemitPercent, 100);
+
+    /// <summary>Cash that is not banked yet, by branch.</summary>
+    public NodeAmount[] Cash() => Amounts(1, FundAccount.Cash);
+
+    /// <summary>What these books owe other books. A receipt voided after its money was settled turns the debt around.</summary>
+    public NodeAmount[] Debts() =>
+    [
+        .. Amounts(-1, FundAccount.HeldForBooks).Concat(Amounts(-1, FundAccount.InTransit))
+            .GroupBy(static it => it with { Fen = 0 }, static (key, same) => key with { Fen = same.Sum(static it => it.Fen) }),
+    ];
+
+    public NodeAmount[] Amounts(int sign, FundAccount account) =>
+    [
+        .. Balances.Totals.Where(it => it.Account == account)
+            .GroupBy(static it => (it.Node, it.Source), (key, same) => new NodeAmount(key.Node, Map.NameOf(key.Node), key.Source, sign * same.Sum(static it => it.Fen)))
+            .Where(static it => it.Fen > 0),
+    ];
+
+    [method: ExplicitConstructor]
+    private sealed record Row(DateOnly FirstMonth, DateOnly OpenMonth, long Version);
+}

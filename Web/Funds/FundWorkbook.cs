@@ -1,0 +1,58 @@
+using Grains.Funds;
+using Web.Exports;
+using static Grains.Payments.Money;
+
+namespace Web.Funds;
+
+/// <summary>The yearly report as a workbook, with the vouchers for the finance officer. Money is numbers, ids are text.</summary>
+internal static class FundWorkbook
+{
+    public static async Task Write(Stream file, FundReportView view, IAsyncEnumerable<VoucherLine>? lines)
+    {
+        using var workbook = new WorkbookWriter(file, $"{view.Year} 年报告");
+        var sources = view.Reports.SelectMany(static report => report.Sources.Select(source => (report.Name, source))).ToList();
+        workbook.Row(["单位", "来源", "年初结余", "收入", "支出", "期末结余"]);
+        foreach (var (name, it) in sources)
+        {
+            workbook.Row([name, NameOf(it.Source), Yuan(it.Opening), Yuan(it.Income), Yuan(it.Use), Yuan(it.Closing)]);
+        }
+
+        workbook.Sheet("收支明细");
+        workbook.Row(["单位", "来源", "收支", "科目", "金额"]);
+        foreach (var (name, source) in sources)
+        {
+            foreach (var it in source.Incomes.Concat(source.Uses))
+            {
+                workbook.Row([name, NameOf(source.Source), Balances.IsUse(it.Account) ? "支出" : "收入", NameOf(it.Account), Yuan(it.Fen)]);
+            }
+        }
+
+        if (lines is null)
+        {
+            return;
+        }
+
+        workbook.Sheet("凭证");
+        workbook.Row(["日期", "凭证号", "摘要", "科目", "借方", "贷方", "单位", "来源"]);
+        await foreach (var it in lines)
+        {
+            workbook.Row([$"{it.Day:O}", $"{it.Month:yyyyMM}-{it.Number:D4}", it.Memo, NameOf(it.Account), Yuan(Math.Max(it.Fen, 0)), Yuan(Math.Max(-it.Fen, 0)), it.Name, NameOf(it.Source)]);
+        }
+    }
+
+    private static string NameOf(FundSource source) => source switch
+    {
+        FundSource.Dues => "党费", FundSource.State => "财政支持", FundSource.PreTax => "税前列支", _ => "企业自筹",
+    };
+
+    private static string NameOf(FundAccount account) => account switch
+    {
+        FundAccount.Cash => "现金", FundAccount.Bank => "银行存款", FundAccount.Clearing => "支付清算款", FundAccount.InTransit => "在途款",
+        FundAccount.HeldForPayer => "代收款（待退、待查）", FundAccount.HeldForBooks => "代收款（其他党委）", FundAccount.HeldForCentre => "代收款（中央）",
+        FundAccount.Unconfirmed => "代收款（待确认）", FundAccount.Surplus => "结余",
+        FundAccount.Dues => "党费", FundAccount.FromAbove => "上级下拨", FundAccount.FromBelow => "下级上缴", FundAccount.Interest => "利息", FundAccount.Other => "其他",
+        FundAccount.Training => "培训", FundAccount.Materials => "教育资料", FundAccount.Awards => "表彰", FundAccount.Hardship => "困难补助", FundAccount.Repairs => "救灾修缮",
+        FundAccount.Fees => "手续费", FundAccount.Activities => "组织活动", FundAccount.Incentives => "扶持奖励", FundAccount.Remitted => "上缴", FundAccount.Granted => "补助下级",
+        _ => throw new ArgumentOutOfRangeException(nameof(account)),
+    };
+}
