@@ -14,6 +14,8 @@ declare module 'vue-router' {
     split?: boolean
     /** Only for those who hold an office. */
     officer?: boolean
+    /** Also for an officer whose only post is finance. */
+    finance?: boolean
     /** Features whose words the page borrows; those of its own folder come by themselves. */
     words?: readonly string[]
     /** Lists the page under a tab. */

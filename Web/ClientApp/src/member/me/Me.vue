@@ -4,6 +4,7 @@ import { spaced } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import AskLink from '@/member/ask/AskLink.vue'
+import { DuesCard } from '@/member/dues/lazy'
 import Attendance from './Attendance.vue'
 import Devices from './Devices.vue'
 import Rights from './Rights.vue'
@@ -67,6 +68,7 @@ const shown = ref(false)
           </dd>
         </dl>
       </section>
+      <DuesCard />
       <AskLink />
       <PageLinks under="me" />
       <Rights :rights="me.rights" />

@@ -7,6 +7,7 @@ import MuteButton from '@/shared/components/MuteButton.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { DuesNotices } from '@/member/dues/lazy'
 import { keepQuiet, readPhone, type OwnPhone } from './api'
 import Notices from './Notices.vue'
 import Ways from './Ways.vue'
@@ -52,6 +53,7 @@ async function set(which: 'starts' | 'ends', event: Event) {
   <div class="page narrow stack">
     <h1>{{ t('notices.page') }}</h1>
     <Notices bare />
+    <DuesNotices />
     <StateBlock v-if="refusal && !phone" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!phone" />
     <template v-else>

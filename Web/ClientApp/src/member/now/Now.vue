@@ -11,6 +11,7 @@ import { useConsultations } from '@/shared/stores/consultations'
 import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
+import { DuesCard } from '@/member/dues/lazy'
 import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
 import ExcuseButton from './ExcuseButton.vue'
@@ -96,6 +97,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           :text="t('now.quiet')"
         />
       </Sessions>
+      <DuesCard v-if="view" today />
       <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" />
     </div>
     <div v-if="view" class="stack">

@@ -5,6 +5,6 @@ export default [
     path: '/org',
     name: 'org',
     component: () => import('./Org.vue'),
-    meta: { officer: true },
+    meta: { officer: true, finance: true },
   },
 ] satisfies RouteRecordRaw[]

@@ -47,6 +47,19 @@ const words: typeof zh = {
     act: 'See who',
     line: '',
   },
+  dues: { one: '1 item on the dues worklist', many: '{n} items on the dues worklist', act: 'Open', line: '' },
+  funds: {
+    one: '1 fund entry to sign or confirm',
+    many: '{n} fund entries to sign or confirm',
+    act: 'Open',
+    line: '',
+  },
+  fundReport: {
+    one: 'Present last year’s dues report',
+    many: 'Present {n} dues reports',
+    act: 'Read',
+    line: '',
+  },
   flags: {
     one: 'Flags or appeals in “{title}”',
     many: 'Flags or appeals in {n} gatherings, “{title}” first',

@@ -35,6 +35,14 @@ export default {
     act: '看名单',
     line: '',
   },
+  dues: { one: '党费有 1 件待办', many: '党费有 {n} 件待办', act: '办理', line: '' },
+  funds: { one: '1 笔经费等你签字或确认', many: '{n} 笔经费等你签字或确认', act: '办理', line: '' },
+  fundReport: {
+    one: '去年的党费收支还没向党员报告',
+    many: '{n} 份党费年度报告还没公布',
+    act: '看报告',
+    line: '',
+  },
   flags: {
     one: '“{title}”里有举报或申诉',
     many: '“{title}”等 {n} 场活动有举报或申诉',

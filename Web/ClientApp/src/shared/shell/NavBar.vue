@@ -25,13 +25,13 @@ const tabs = computed(() => {
 })
 /** Only the side bar has room for these. */
 const tools = computed(() => {
-  const { governs, isOfficer, me } = session
+  const { isOfficer, me } = session
   return (
     [
       { key: 'search', to: '/search', icon: 'search', shown: true },
-      { key: 'members', to: '/org/members', icon: 'list', shown: governs },
-      { key: 'transfers', to: '/org/transfers', icon: 'move', shown: governs },
-      { key: 'stats', to: '/stats', icon: 'bars', shown: governs },
+      { key: 'members', to: '/org/members', icon: 'list', shown: isOfficer },
+      { key: 'transfers', to: '/org/transfers', icon: 'move', shown: isOfficer },
+      { key: 'stats', to: '/stats', icon: 'bars', shown: isOfficer },
       { key: 'summon', to: '/summon', icon: 'now', shown: isOfficer },
       { key: 'operate', to: '/operate', icon: 'pulse', shown: me?.operator },
     ] as const

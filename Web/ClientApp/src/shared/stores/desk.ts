@@ -15,6 +15,7 @@ const KINDS = [
   'correction',
   'declarations',
   'development',
+  'funds',
   'moderation',
   'offices',
   'study',

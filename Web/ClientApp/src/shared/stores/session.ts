@@ -13,7 +13,8 @@ export const useSession = defineStore('session', () => {
   const away = ref(false)
   /** Offices of the tree: who leads what members founded themselves governs nothing else. */
   const offices = computed(() => me.value?.offices.filter((it) => !/^[vl]-/.test(it.node)) ?? [])
-  const isOfficer = computed(() => offices.value.length > 0)
+  /** The post of finance officer opens only the pages marked `finance`. */
+  const isOfficer = computed(() => offices.value.some((it) => it.role !== 'finance'))
 
   /** Holds a post in the tree; who only leads a virtual branch or life group governs nothing there. */
   const governs = computed(() => me.value?.offices.some((it) => it.node.startsWith('b-')) ?? false)

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import Sheet from '@/shared/components/Sheet.vue'
+import QrCode from '@/member/data/QrCode.vue'
+import Loaded from './Loaded.vue'
+import { figuresOf } from './useFigures'
+
+const props = defineProps<{ upTo: string }>()
+const emit = defineEmits<{ close: [] }>()
+const link = figuresOf(
+  async () => `${location.origin}/pay#${(await post('/api/me/dues/link', { upTo: props.upTo })).token}`,
+)
+void link.load()
+const { clipboard } = navigator
+const copied = ref(false)
+</script>
+
+<template>
+  <Sheet :title="$t('dues.link')" @close="emit('close')">
+    <p class="quiet">{{ $t('dues.linkLine') }}</p>
+    <Loaded v-slot="{ data }" :figures="link">
+      <QrCode :address="data" :aria-label="$t('dues.link')" />
+      <p class="small address" data-testid="dues-link">{{ data }}</p>
+      <button
+        v-if="clipboard"
+        type="button"
+        class="button primary"
+        @click="clipboard.writeText(data).then(() => (copied = true))"
+      >
+        {{ copied ? $t('dues.copied') : $t('dues.copy') }}
+      </button>
+    </Loaded>
+    <button type="button" class="button" @click="emit('close')">{{ $t('act.close') }}</button>
+  </Sheet>
+</template>
+
+<style scoped>
+svg {
+  width: 12rem;
+  margin: auto;
+}
+.address {
+  user-select: all;
+}
+</style>

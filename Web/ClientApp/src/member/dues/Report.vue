@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRoute } from 'vue-router'
+import { get, link, post } from '@/shared/api/http'
+import type { SourceReport } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useSession } from '@/shared/stores/session'
+import Loaded from './Loaded.vue'
+import { useMoney, yuan } from './money'
+import SelectField from './SelectField.vue'
+import { useFigures } from './useFigures'
+
+/** 党费公开: a year of each source, without names. Printed, it is the A4 report. */
+const { t, date } = useMoney()
+const id = String(useRoute().query.node ?? useSession().me?.nodePath.at(-1)?.id)
+const year = ref<number>()
+const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), [year])
+const print = () => window.print()
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  await post('/api/nodes/{id}/funds/entries', { requestId, kind: 'present', year: report.data?.year }, { id })
+  renew()
+  await report.load()
+})
+
+const isUsed = (it: SourceReport) => it.opening || it.incomes.length || it.uses.length
+const parts = (sums: SourceReport['uses']) =>
+  sums.map((it) => ({ key: `accounts.${it.account}`, fen: it.fen }))
+const rowsOf = (it: SourceReport) => [
+  { key: 'report.opening', fen: it.opening },
+  { key: 'report.income', fen: it.income },
+  ...parts(it.incomes),
+  { key: 'report.use', fen: it.use },
+  ...parts(it.uses),
+  { key: 'report.closing', fen: it.closing },
+]
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('dues.report.title') }}</h1>
+    <Loaded v-slot="{ data }" :figures="report">
+      <StateBlock v-if="!data.reports.length" class="card" :text="t('dues.report.none')" />
+      <template v-else>
+        <SelectField
+          v-if="data.years.length > 1"
+          class="screen"
+          :model-value="data.year"
+          :label="t('dues.year')"
+          :options="data.years.map((it) => [it, `${it}`] as const)"
+          @update:model-value="year = $event"
+        />
+        <p class="quiet">
+          {{
+            t(`dues.report.${data.presentedAt ? 'presented' : data.closed ? 'presentBy' : 'open'}`, {
+              year: data.year,
+              t: date(data.presentedAt ?? data.presentBy),
+            })
+          }}
+        </p>
+        <section v-for="it in data.reports" :key="it.node" class="card stack" data-testid="funds-report">
+          <h2>{{ it.name }}</h2>
+          <p>{{ t('dues.report.paid', { paid: it.paid, n: it.members }) }}</p>
+          <p v-if="it.withheld" class="small quiet">{{ t('dues.report.withheld') }}</p>
+          <table v-for="source in it.sources.filter(isUsed)" :key="source.source">
+            <thead>
+              <tr>
+                <th scope="col">
+                  <b>{{ t(`dues.sources.${source.source}`) }}</b>
+                </th>
+                <th scope="col" class="number">{{ t('dues.unit') }}</th>
+              </tr>
+            </thead>
+            <tbody>
+              <tr
+                v-for="row in rowsOf(source)"
+                :key="row.key"
+                :class="{ 'part small quiet': row.key.startsWith('accounts') }"
+              >
+                <th scope="row">{{ t(`dues.${row.key}`) }}</th>
+                <td class="number">{{ yuan(row.fen) }}</td>
+              </tr>
+            </tbody>
+          </table>
+          <p v-if="!it.sources.every(isUsed)" class="small quiet">
+            {{
+              t('dues.report.unused', {
+                names: it.sources
+                  .filter((one) => !isUsed(one))
+                  .map((one) => t(`dues.sources.${one.source}`))
+                  .join(t('waiting.comma')),
+              })
+            }}
+          </p>
+        </section>
+        <footer class="signatures">
+          <span v-for="it in ['made', 'checked', 'secretary']" :key="it">{{ t(`dues.report.${it}`) }}</span>
+        </footer>
+        <RefusalNote :refusal="refusal" />
+        <div class="row screen">
+          <button
+            v-if="data.mayPresent"
+            type="button"
+            class="button primary"
+            :aria-busy="busy"
+            @click="submit"
+          >
+            {{ t('dues.report.present') }}
+          </button>
+          <button type="button" class="button" @click="print">{{ t('dues.print') }}</button>
+          <a
+            class="button"
+            :href="link('/api/nodes/{id}/funds/report.xlsx', { id, year: data.year })"
+            download
+            >{{ t('dues.export') }}</a
+          >
+        </div>
+      </template>
+    </Loaded>
+  </div>
+</template>
+
+<style scoped src="@/shared/pages/table.css"></style>
+<style scoped src="./print.css"></style>
+
+<style scoped>
+.part > * {
+  padding-top: 0;
+  padding-left: 16px;
+  border: 0;
+}
+tbody tr:last-child > * {
+  font-weight: 600;
+}
+@media print {
+  th,
+  td {
+    padding-block: 2px;
+  }
+}
+</style>

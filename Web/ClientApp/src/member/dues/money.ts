@@ -1,0 +1,67 @@
+import type { DuesBase } from '@/shared/api/schema'
+import { toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Amounts are whole fen. They are read and written digit by digit, so no fraction is ever computed. */
+export function yuan(fen: number): string {
+  const digits = String(Math.abs(fen)).padStart(3, '0')
+  return `${fen < 0 ? '−' : ''}${digits.slice(0, -2).replace(/\B(?=(\d{3})+$)/g, ',')}.${digits.slice(-2)}`
+}
+
+/** Reads 5,000.50 as 500050. Undefined for anything negative or with more decimals than `places`. */
+export function parseAmount(text: string, places = 2): number | undefined {
+  const [, whole, part = ''] =
+    /^(\d{1,11}|\d{1,3}(?:,\d{3}){1,3})(?:\.(\d*))?元?$/.exec(text.normalize('NFKC').trim()) ?? []
+  return whole && part.length <= places
+    ? Number(whole.replace(/,/g, '') + part.padEnd(places, '0'))
+    : undefined
+}
+
+export const rateText = (millionths: number) =>
+  String(millionths)
+    .padStart(7, '0')
+    .replace(/\d{6}$/, '.$&')
+    .replace(/00$/, '')
+
+export const today = () => toField(Date.now()).slice(0, 10)
+
+/** A month is named by its first day. */
+export function monthFromNow(later = 0): string {
+  const [year, month] = today().split('-').map(Number)
+  return new Date(Date.UTC(year!, month! - 1 + later)).toISOString().slice(0, 10)
+}
+
+export const receiptNumber = (it: { year: number; number: number }) =>
+  `${it.year}-${String(it.number).padStart(6, '0')}`
+
+export function useMoney() {
+  const format = useFormat()
+  function month(first: string) {
+    const number = Number(first.slice(5, 7))
+    if (first.slice(0, 4) !== today().slice(0, 4)) return format.yearMonth(first.slice(0, 7))
+    return format.locale.value === 'zh' ? `${number} 月` : format.monthOf(number)
+  }
+  const amount = (fen: number) => format.t('dues.yuan', { n: yuan(fen) })
+  const span = (from: string, to = from) => (from === to ? month(from) : `${month(from)}–${month(to)}`)
+  return {
+    ...format,
+    month,
+    span,
+    amount,
+    baseText: ({ kind, fen, currency }: DuesBase) =>
+      [
+        format.t(`dues.incomes.${kind}`),
+        fen && (currency === 'CNY' ? amount(fen) : `${currency} ${yuan(fen)}`),
+      ]
+        .filter(Boolean)
+        .join(' '),
+    /** The months that a bill or a receipt pays, without the differences on earlier ones. */
+    monthsOf(lines: { month: string; paidBefore?: number }[]) {
+      const months = lines.filter((it) => it.paidBefore === undefined).map((it) => it.month)
+      return months[0] ? span(months[0], months.at(-1)) : format.t('dues.extra')
+    },
+    /** Options for a `SelectField`, each with its word from a group. */
+    options: <T extends string | number>(group: string, values: readonly T[]) =>
+      values.map((it) => [it, format.t(`${group}.${it}`)] as const),
+  }
+}

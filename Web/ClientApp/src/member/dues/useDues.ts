@@ -1,0 +1,35 @@
+import { computed } from 'vue'
+import { get } from '@/shared/api/http'
+import type { DuesView } from '@/shared/api/schema'
+import { useNotice } from '@/shared/live/useNotice'
+import { useSession } from '@/shared/stores/session'
+import { figuresOf, type Figures } from './useFigures'
+
+/** Kept between pages for when the phone is offline, and in memory only: the amount tells the income. */
+let kept: { member?: string; dues: Figures<DuesView> } | undefined
+
+/** The bill for everything up to this month. */
+export const billNow = (view: DuesView) => view.bills.filter((it) => it.upTo <= view.month).at(-1)
+
+/** The member's own dues, and the one state that sums them up. */
+export function useDues() {
+  const member = useSession().me?.member
+  if (!kept || kept.member !== member) kept = { member, dues: figuresOf(() => get('/api/me/dues')) }
+  const { dues } = kept
+  void dues.load()
+  useNotice(['dues'], dues.load)
+
+  const current = computed(() => dues.data?.months.find((it) => it.month === dues.data!.month))
+  const bill = computed(() => dues.data && billNow(dues.data))
+  const state = computed(() => {
+    const view = dues.data
+    if (!view) return undefined
+    if (view.confirming) return 'confirming'
+    if (view.months.some((it) => it.state === 'due' || it.state === 'overdue')) return 'due'
+    if (view.months.some((it) => it.state === 'needsConsent')) return 'needsConsent'
+    if (current.value) return current.value.state
+    if (view.elsewhere) return 'elsewhere'
+    return view.months.length ? 'none' : view.payees.length ? 'unpriced' : undefined
+  })
+  return { dues, current, bill, state }
+}

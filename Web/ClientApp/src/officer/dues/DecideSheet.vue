@@ -1,0 +1,53 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { DuesRequest } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import FactList from '@/member/dues/FactList.vue'
+import { useMoney } from '@/member/dues/money'
+import TextField from '@/member/dues/TextField.vue'
+
+const props = defineProps<{ request: DuesRequest; base?: string }>()
+const emit = defineEmits<{ close: [] }>()
+const { t, span } = useMoney()
+const form = reactive({ grant: true, answer: '' })
+const { kind } = props.request
+const isFinding = kind === 'case' || kind === 'dispute'
+
+async function decide(requestId: string) {
+  await post('/api/dues/requests/{id}', { requestId, ...form }, { id: props.request.id })
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t(`dues.requests.${kind}`)"
+    :confirm="t('act.confirm')"
+    testid="dues-decide"
+    :run="decide"
+    @close="emit('close')"
+  >
+    <FactList
+      :rows="[
+        [t('dues.name'), request.name],
+        [
+          t(request.until || kind === 'dispute' ? 'dues.months' : 'dues.since'),
+          span(request.since, request.until),
+        ],
+        [t('dues.base'), base],
+        [t('dues.relief'), kind === 'relief' && t(`dues.quarters.${request.quarters}`)],
+        [t('funds.memo'), request.note],
+      ]"
+    />
+    <p v-if="isFinding" class="small quiet">{{ t(`funds.${kind}.line`) }}</p>
+    <div class="choices">
+      <label v-for="it in ['yes', 'no']" :key="it" class="choice">
+        <input v-model="form.grant" type="radio" name="grant" :value="it === 'yes'" /><span>{{
+          t(`funds.${isFinding ? kind : 'request'}.${it}`)
+        }}</span>
+      </label>
+    </div>
+    <TextField v-model="form.answer" :label="t('funds.answer')" :optional="form.grant && !isFinding" />
+  </FormSheet>
+</template>

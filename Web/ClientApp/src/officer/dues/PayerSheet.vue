@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import Sheet from '@/shared/components/Sheet.vue'
+import BaseSheet from '@/member/dues/BaseSheet.vue'
+import FactList from '@/member/dues/FactList.vue'
+import Loaded from '@/member/dues/Loaded.vue'
+import { receiptNumber, useMoney } from '@/member/dues/money'
+import { figuresOf } from '@/member/dues/useFigures'
+import ConcernRow from '@/member/now/ConcernRow.vue'
+import type { Draft } from '@/officer/funds/entries'
+import EntrySheet from '@/officer/funds/EntrySheet.vue'
+import CashForm from './CashForm.vue'
+import DecideSheet from './DecideSheet.vue'
+
+/** One member for the finance officer. It is read once and never refreshed, because each reading is a recorded look. */
+const props = defineProps<{ member: string; name: string }>()
+const emit = defineEmits<{ close: [] }>()
+const { t, month, monthsOf, amount, baseText } = useMoney()
+const payer = figuresOf(() => post('/api/members/{id}/dues/look', {}, { id: props.member }))
+void payer.load()
+const next = ref<'base' | 'proposal'>()
+const voiding = ref<Draft>()
+</script>
+
+<template>
+  <BaseSheet
+    v-if="next === 'base'"
+    :member="member"
+    :from="payer.data?.dues.months.find((it) => it.state === 'unpriced')?.month"
+    @close="emit('close')"
+  />
+  <DecideSheet
+    v-else-if="next && payer.data?.proposed"
+    :request="{ ...payer.data.dues.requests[0]!, name }"
+    :base="baseText(payer.data.proposed)"
+    @close="emit('close')"
+  />
+  <EntrySheet v-else-if="voiding" :draft="voiding" @close="emit('close')" />
+  <Sheet v-else :title="name" @close="emit('close')">
+    <Loaded v-slot="{ data }" :figures="payer">
+      <button v-if="data.proposed" type="button" class="button" @click="next = 'proposal'">
+        {{ t('funds.checkProposal') }}
+      </button>
+      <CashForm
+        v-if="data.dues.bills.length || data.dues.receipts.length"
+        :member="member"
+        :view="data.dues"
+      />
+      <details v-if="data.own" class="fold" :open="!data.bases.length">
+        <summary>{{ t('dues.base') }}</summary>
+        <div class="stack">
+          <FactList :rows="data.bases.map((it) => [month(it.since), baseText(it)])" />
+          <button type="button" class="button" @click="next = 'base'">{{ t('funds.enterBase') }}</button>
+        </div>
+      </details>
+      <details v-if="data.dues.receipts.length" class="fold">
+        <summary>{{ t('dues.receipts', { n: data.dues.receipts.length }) }}</summary>
+        <ul class="list">
+          <ConcernRow
+            v-for="it in data.dues.receipts"
+            :key="it.id"
+            :what="`${monthsOf(it.covers.lines)} · ${amount(it.fen)}`"
+            :line="`${receiptNumber(it)} ${t(`dues.channels.${it.channel}`)} ${it.covers.note}`"
+          >
+            <span v-if="it.voidedAt" class="tag">{{ t('dues.void') }}</span>
+            <button
+              v-else
+              type="button"
+              class="button slim"
+              @click="voiding = { node: it.node, kind: 'void', subject: it.id, fen: it.fen }"
+            >
+              {{ t('funds.kinds.void') }}
+            </button>
+          </ConcernRow>
+        </ul>
+      </details>
+    </Loaded>
+    <button type="button" class="button" @click="emit('close')">{{ t('act.close') }}</button>
+  </Sheet>
+</template>

@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get, post } from '@/shared/api/http'
+import type { DuesPolicy } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import FactList from '@/member/dues/FactList.vue'
+import Loaded from '@/member/dues/Loaded.vue'
+import { monthFromNow, rateText, useMoney } from '@/member/dues/money'
+import MoneyField from '@/member/dues/MoneyField.vue'
+import MonthField from '@/member/dues/MonthField.vue'
+import TextField from '@/member/dues/TextField.vue'
+import { useFigures } from '@/member/dues/useFigures'
+
+const NUMBERS = [
+  ['farmerFen', 20, 100],
+  ['leastFen', 1, 100],
+  ['remitPercent', 0, 100],
+  ['reportMonth', 1, 12],
+  ['baseYears', 1, 30],
+  ['voucherYears', 10, 100],
+] as const
+const SWITCHES = ['yearly', 'foreign', 'abroadRests', 'retiredByBranch'] as const
+
+const { t, date, month } = useMoney()
+const all = useFigures(() => get('/api/dues/policies'))
+const policy = ref<DuesPolicy>()
+const rate = ref<{ currency: string; month: string; millionths?: number }>()
+
+async function save(requestId: string) {
+  if (rate.value)
+    await post('/api/dues/rates', {
+      requestId,
+      month: rate.value.month,
+      currency: rate.value.currency.toUpperCase(),
+      millionths: rate.value.millionths!,
+    })
+  else await post('/api/dues/policies', { requestId, policy: policy.value! })
+  policy.value = rate.value = undefined
+  await all.load()
+}
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('funds.policy.title') }}</h1>
+    <Loaded v-slot="{ data }" :figures="all">
+      <div v-if="data.maySet" class="row">
+        <button
+          type="button"
+          class="button"
+          @click="
+            policy = {
+              ...data.policies.at(-1)!,
+              version: data.policies.length,
+              since: monthFromNow(1),
+              source: '',
+            }
+          "
+        >
+          {{ t('funds.policy.new') }}
+        </button>
+        <button type="button" class="button" @click="rate = { currency: 'USD', month: monthFromNow() }">
+          {{ t('funds.policy.newRate') }}
+        </button>
+      </div>
+      <details
+        v-for="(it, index) in [...data.policies].reverse()"
+        :key="it.version"
+        class="card fold"
+        :open="!index"
+      >
+        <summary>{{ t('funds.policy.version', { n: it.version + 1, t: date(it.since) }) }}</summary>
+        <FactList
+          :rows="[
+            [t('funds.policy.source'), it.source],
+            ...NUMBERS.map(([key]) => [t(`funds.policy.${key}`), `${it[key]}`]),
+            ...SWITCHES.map((key) => [t(`funds.policy.${key}`), it[key] ? t('funds.yes') : t('funds.no')]),
+          ]"
+        />
+      </details>
+      <section v-if="data.rates.length" class="card stack">
+        <h2>{{ t('dues.rate') }}</h2>
+        <FactList
+          :rows="data.rates.map((it) => [`${month(it.month)} ${it.currency}`, rateText(it.millionths)])"
+        />
+      </section>
+    </Loaded>
+    <FormSheet
+      v-if="policy"
+      :title="t('funds.policy.new')"
+      :confirm="t('act.save')"
+      testid="policy-save"
+      :run="save"
+      @close="policy = undefined"
+    >
+      <TextField v-model="policy.source" :label="t('funds.policy.source')" />
+      <MonthField v-model="policy.since" :label="t('dues.since')" :from="1" :to="13" />
+      <label v-for="[key, min, max] in NUMBERS" :key="key" class="field">
+        <span>{{ t(`funds.policy.${key}`) }}</span>
+        <input v-model.number="policy[key]" class="input" type="number" :min="min" :max="max" required />
+      </label>
+      <label v-for="key in SWITCHES" :key="key"
+        ><input v-model="policy[key]" type="checkbox" /> {{ t(`funds.policy.${key}`) }}</label
+      >
+    </FormSheet>
+    <FormSheet
+      v-if="rate"
+      :title="t('funds.policy.newRate')"
+      :confirm="t('act.save')"
+      testid="rate-save"
+      :run="save"
+      @close="rate = undefined"
+    >
+      <TextField v-model="rate.currency" :label="t('dues.currency')" />
+      <MonthField v-model="rate.month" :label="t('dues.months')" :from="-24" :to="1" />
+      <MoneyField v-model="rate.millionths" :label="t('funds.policy.parity')" :places="6" />
+    </FormSheet>
+  </div>
+</template>

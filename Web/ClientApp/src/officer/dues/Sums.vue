@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get } from '@/shared/api/http'
+import Loaded from '@/member/dues/Loaded.vue'
+import { monthFromNow, yuan } from '@/member/dues/money'
+import MonthField from '@/member/dues/MonthField.vue'
+import { useFigures } from '@/member/dues/useFigures'
+import FigureTable from '@/officer/funds/FigureTable.vue'
+
+const props = defineProps<{ id: string }>()
+const month = ref(monthFromNow())
+const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month: month.value }), [month])
+</script>
+
+<template>
+  <MonthField v-model="month" :label="$t('dues.months')" :from="-24" :to="0" />
+  <Loaded v-slot="{ data }" :figures="desk" timed>
+    <FigureTable
+      class="card"
+      :words="['unit']"
+      :numbers="['paid', 'unpaid', 'sum']"
+      :depths="data.sums.map((it) => it.depth)"
+      :rows="
+        data.sums.map((it) => [
+          it.name,
+          it.paid,
+          it.members - it.paid,
+          it.fen === undefined ? '—' : yuan(it.fen),
+        ])
+      "
+    />
+    <p class="small quiet">{{ $t('funds.fewLine') }}</p>
+  </Loaded>
+</template>

@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get } from '@/shared/api/http'
+import type { DuesRequest, DuesWorklist, MoneyDesk } from '@/shared/api/schema'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import Loaded from '@/member/dues/Loaded.vue'
+import { useMoney, yuan } from '@/member/dues/money'
+import { useFigures } from '@/member/dues/useFigures'
+import ConcernRow from '@/member/now/ConcernRow.vue'
+import type { Draft } from '@/officer/funds/entries'
+import EntrySheet from '@/officer/funds/EntrySheet.vue'
+import DecideSheet from './DecideSheet.vue'
+import PayerSheet from './PayerSheet.vue'
+
+const props = defineProps<{ desk: MoneyDesk }>()
+const { t, date, amount } = useMoney()
+const work = useFigures(async () => (await get('/api/nodes/{id}/dues', { id: props.desk.id })).worklist)
+const request = ref<DuesRequest>()
+const draft = ref<Draft>()
+const isEmpty = ({ missingBases, ...lists }: DuesWorklist) =>
+  !missingBases && Object.values(lists).every((it) => !it.length)
+const paymentLine = (it: { channel: string; id: string }, at: number | string) =>
+  `${t(`dues.channels.${it.channel}`)} · ${date(at)} · ${it.id}`
+</script>
+
+<template>
+  <Loaded v-slot="{ data }" :figures="work" timed>
+    <StateBlock v-if="isEmpty(data)" class="card" :title="t('funds.nothing')" />
+    <ul v-else class="card list" data-testid="dues-worklist">
+      <ConcernRow
+        v-for="it in data.requests"
+        :key="it.id"
+        :what="`${it.name} · ${t(`dues.requests.${it.kind}`)}`"
+        :line="date(it.at)"
+      >
+        <button type="button" class="button slim" @click="request = it">{{ t('funds.handle') }}</button>
+      </ConcernRow>
+      <ConcernRow
+        v-if="data.missingBases"
+        :what="t('funds.missing', { n: data.missingBases })"
+        :to="`/org/dues?node=${desk.id}&tab=payers&only=unpriced`"
+        :act="t('dues.view')"
+      />
+      <ConcernRow
+        v-for="it in data.cash"
+        :key="it.node"
+        :what="t('funds.unbanked', { name: it.name })"
+        :line="date(it.since)"
+        :to="`/org/funds?node=${desk.id}`"
+        :act="t('funds.handle')"
+      />
+      <ConcernRow
+        v-for="it in data.unmatched"
+        :key="it.id"
+        :what="
+          t(it.fen ? 'funds.otherAmount' : 'funds.unknownOrder', {
+            paid: amount(it.paid),
+            ordered: amount(it.fen),
+          })
+        "
+        :line="paymentLine(it, it.paidAt)"
+      >
+        <div class="stack acts">
+          <button
+            v-for="kind in ['refund', 'keep'] as const"
+            :key="kind"
+            type="button"
+            class="button slim"
+            @click="draft = { node: it.books, kind, subject: it.id, fen: it.paid }"
+          >
+            {{ t(`funds.kinds.${kind}`) }}
+          </button>
+        </div>
+      </ConcernRow>
+      <ConcernRow
+        v-for="it in data.lines"
+        :key="it.id"
+        :what="t('funds.lineDiffers', { theirs: yuan(it.fen), ours: yuan(it.booked) })"
+        :line="paymentLine(it, it.day)"
+      >
+        <button
+          type="button"
+          class="button slim"
+          @click="draft = { node: it.books, kind: 'adjust', subject: it.id, fen: it.booked - it.fen }"
+        >
+          {{ t('funds.handle') }}
+        </button>
+      </ConcernRow>
+      <ConcernRow
+        v-for="it in data.refunds"
+        :key="it.id"
+        :what="t('funds.refundStuck', { amount: amount(it.fen) })"
+        :line="paymentLine(it, it.at)"
+      />
+    </ul>
+  </Loaded>
+  <PayerSheet
+    v-if="request?.kind === 'base'"
+    :member="request.member"
+    :name="request.name!"
+    @close="request = undefined"
+  />
+  <DecideSheet v-else-if="request" :request="request" @close="request = undefined" />
+  <EntrySheet v-if="draft" :draft="draft" @close="draft = undefined" />
+</template>
+
+<style scoped>
+.acts {
+  flex: none;
+}
+</style>

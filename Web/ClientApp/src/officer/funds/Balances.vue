@@ -1,0 +1,161 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { get } from '@/shared/api/http'
+import type { BalanceLine } from '@/shared/api/schema'
+import FactList from '@/member/dues/FactList.vue'
+import Loaded from '@/member/dues/Loaded.vue'
+import { useMoney, yuan } from '@/member/dues/money'
+import SelectField from '@/member/dues/SelectField.vue'
+import { useFigures } from '@/member/dues/useFigures'
+import ConcernRow from '@/member/now/ConcernRow.vue'
+import { SOURCES, type Draft } from './entries'
+import EntrySheet from './EntrySheet.vue'
+import FigureTable from './FigureTable.vue'
+import OpenSheet from './OpenSheet.vue'
+
+/** The balances of the officer's organisation or of one below it, and what can be done with them. */
+const props = defineProps<{ id: string }>()
+const { t, amount, date } = useMoney()
+const node = ref(props.id)
+const funds = useFigures(() => get('/api/nodes/{id}/funds', { id: node.value }), [node])
+const units = ref<BalanceLine[]>([])
+watch(
+  () => funds.data,
+  (it) => it?.desk.id === props.id && (units.value = it.balances),
+)
+const draft = ref<Draft>()
+const opening = ref(false)
+
+const kinds = computed(() => {
+  const { finance, leads, committee } = funds.data!.desk
+  const may = {
+    spend: finance || leads,
+    income: finance,
+    ask: finance || leads,
+    allocate: committee && (finance || leads),
+    return: committee && finance,
+    wages: committee && finance,
+    handover: finance,
+  }
+  return (Object.keys(may) as (keyof typeof may)[]).filter((it) => may[it])
+})
+
+/** Money that has to go somewhere. */
+const chores = computed(() => {
+  const { cash, books, desk } = funds.data!
+  const centre = books?.accounts.find((it) => it.account === 'heldForCentre')?.fen
+  const all: [line: string, Draft][] = cash.map((it) => [
+    t('funds.cashAt', { name: it.name }),
+    { node: it.node, kind: 'deposit', fen: it.fen },
+  ])
+  for (const { node: target, name, source, fen } of books?.debts ?? [])
+    all.push([t('funds.heldFor', { name }), { node: desk.id, kind: 'settle', target, source, fen }])
+  if (centre)
+    all.push([
+      t('funds.gifts', { names: books!.givers.join(t('waiting.comma')) }),
+      { node: desk.id, kind: 'centre', fen: centre },
+    ])
+  if (books?.remittance) {
+    const { year, due, fen } = books.remittance
+    all.push([t('funds.remitBy', { year, t: date(due) }), { node: desk.id, kind: 'remit', year, fen }])
+  }
+  return all
+})
+const shown = (fen?: number) => (fen === undefined ? '—' : yuan(fen))
+</script>
+
+<template>
+  <SelectField
+    v-if="units.length > 1"
+    v-model="node"
+    :label="t('funds.whose')"
+    :options="units.map((it) => [it.node, it.name] as const)"
+  />
+  <Loaded v-slot="{ data }" :figures="funds" timed>
+    <template v-if="data.desk.open">
+      <section class="card stack" data-testid="funds-balances">
+        <FactList :rows="SOURCES.map((it) => [t(`dues.sources.${it}`), shown(data.balances[0]![it])])" />
+        <p v-if="data.balances[0]!.dues === undefined" class="small quiet">{{ t('dues.report.withheld') }}</p>
+        <p
+          v-if="data.preTaxLimit"
+          class="small"
+          :class="data.preTaxUsed > data.preTaxLimit ? 'fault' : 'quiet'"
+        >
+          {{ t('funds.preTax', { used: amount(data.preTaxUsed), limit: amount(data.preTaxLimit) }) }}
+        </p>
+      </section>
+      <div class="row">
+        <button
+          v-for="kind in kinds"
+          :key="kind"
+          type="button"
+          class="button slim"
+          :data-testid="`funds-${kind}`"
+          @click="draft = { node: data.desk.id, kind }"
+        >
+          {{ t(`funds.kinds.${kind}`) }}
+        </button>
+        <RouterLink class="button slim" :to="`/branch/funds?node=${data.desk.id}`">{{
+          t('funds.report')
+        }}</RouterLink>
+      </div>
+      <ul v-if="chores.length" class="card list">
+        <ConcernRow v-for="([line, it], index) in chores" :key="index" :what="amount(it.fen!)" :line="line">
+          <button type="button" class="button slim" @click="draft = it">
+            {{ t(`funds.kinds.${it.kind}`) }}
+          </button>
+        </ConcernRow>
+      </ul>
+      <section v-if="data.allocations.length" class="card stack">
+        <h2>{{ t('funds.allocations') }}</h2>
+        <ul class="list">
+          <ConcernRow
+            v-for="it in data.allocations"
+            :key="it.id"
+            :what="`${it.name} · ${it.memo}`"
+            :line="t('funds.allocation', { all: yuan(it.fen), spent: yuan(it.spent), left: yuan(it.left) })"
+          >
+            <button
+              v-if="it.left && it.target === data.desk.id && kinds.length"
+              type="button"
+              class="button slim"
+              @click="
+                draft = {
+                  node: it.target,
+                  kind: 'spend',
+                  subject: it.id,
+                  source: it.source,
+                  account: it.account,
+                }
+              "
+            >
+              {{ t('funds.kinds.spend') }}
+            </button>
+          </ConcernRow>
+        </ul>
+      </section>
+    </template>
+    <button
+      v-else-if="data.desk.finance && data.desk.committee"
+      type="button"
+      class="button primary"
+      @click="opening = true"
+    >
+      {{ t('funds.open') }}
+    </button>
+    <FigureTable
+      v-if="data.balances.length > 1"
+      class="card"
+      :words="['unit']"
+      :numbers="[...SOURCES]"
+      :rows="data.balances.slice(1).map((line) => [line.name, ...SOURCES.map((it) => shown(line[it]))])"
+    />
+    <EntrySheet v-if="draft" :draft="draft" :below="data.balances.slice(1)" @close="draft = undefined" />
+    <OpenSheet
+      v-if="opening"
+      :id="data.desk.id"
+      :units="data.balances.filter((it) => !it.ownBooks)"
+      @close="opening = false"
+    />
+  </Loaded>
+</template>

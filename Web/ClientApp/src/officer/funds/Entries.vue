@@ -1,0 +1,104 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get, post } from '@/shared/api/http'
+import type { FundEntry, FundEntryView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useMoney } from '@/member/dues/money'
+import type { Draft } from './entries'
+import EntrySheet from './EntrySheet.vue'
+import Paged from './Paged.vue'
+
+const props = defineProps<{ id: string; finance: boolean }>()
+const { t, amount, date } = useMoney()
+const read = (page: number) => get('/api/nodes/{id}/funds/entries', { id: props.id, page })
+const signing = ref<{ entry: FundEntry; step: string }>()
+const draft = ref<Draft>()
+
+const joined = (...parts: unknown[]) => parts.filter(Boolean).join(' · ')
+const titleOf = (it: FundEntry) => joined(t(`funds.kinds.${it.kind}`), it.year, it.fen && amount(it.fen))
+
+function stepsOf({ entry: { state, kind }, mine, own }: FundEntryView): string[] {
+  if (state === 'inTransit') return mine ? ['arrived'] : []
+  if (state === 'pending')
+    return mine ? [kind === 'ask' ? 'allocate' : 'sign', 'refuse'] : own ? ['withdraw'] : []
+  return props.finance && state === 'done' && (kind === 'income' || kind === 'spend') ? ['reverse'] : []
+}
+
+function take(entry: FundEntry, step: string) {
+  const { id: subject, node, target, source, account, fen, memo } = entry
+  if (step === 'reverse') draft.value = { kind: step, node, subject, fen }
+  else if (step === 'allocate')
+    draft.value = { kind: step, node: target!, target: node, subject, source, account, fen, memo }
+  else signing.value = { entry, step }
+}
+
+async function sign(requestId: string) {
+  const { entry, step } = signing.value!
+  await post(
+    '/api/funds/entries/{id}',
+    { requestId, from: entry.state, agree: step === 'sign' || step === 'arrived' },
+    { id: entry.id },
+  )
+  signing.value = undefined
+}
+</script>
+
+<template>
+  <Paged v-slot="{ items }" :read="read">
+    <ul class="list" data-testid="funds-entries">
+      <li v-for="it in items" :key="it.entry.id">
+        <p class="spread">
+          <b>{{ titleOf(it.entry) }}</b>
+          <span class="tag" :class="{ pine: it.entry.state === 'done', ochre: it.late }">{{
+            t(`funds.states.${it.late ? 'late' : it.entry.state}`)
+          }}</span>
+        </p>
+        <p>{{ joined(it.targetName ? `${it.nodeName} → ${it.targetName}` : it.nodeName, it.entry.memo) }}</p>
+        <p v-if="it.entry.account || it.entry.document" class="small quiet">
+          {{
+            joined(
+              t(`dues.sources.${it.entry.source}`),
+              it.entry.account && t(`dues.accounts.${it.entry.account}`),
+              it.entry.document,
+              it.entry.decidedOn && `${t('funds.decidedOn')} ${date(it.entry.decidedOn)}`,
+            )
+          }}
+        </p>
+        <div class="row">
+          <p class="small quiet who">
+            {{ joined(date(it.entry.at), it.entry.madeName, it.entry.signedName) }}
+          </p>
+          <div class="row">
+            <button
+              v-for="step in stepsOf(it)"
+              :key="step"
+              type="button"
+              class="button slim"
+              :data-testid="`entry-${step}`"
+              @click="take(it.entry, step)"
+            >
+              {{ t(`funds.steps.${step}`) }}
+            </button>
+          </div>
+        </div>
+      </li>
+    </ul>
+  </Paged>
+  <FormSheet
+    v-if="signing"
+    :title="titleOf(signing.entry)"
+    :confirm="t(`funds.steps.${signing.step}`)"
+    testid="entry-confirm"
+    :run="sign"
+    @close="signing = undefined"
+  >
+    <p>{{ signing.entry.memo }}</p>
+  </FormSheet>
+  <EntrySheet v-if="draft" :draft="draft" @close="draft = undefined" />
+</template>
+
+<style scoped>
+.who {
+  margin-right: auto;
+}
+</style>

@@ -1,0 +1,35 @@
+import type { FundEntry } from '@/shared/api/schema'
+
+/** An entry before its form is filled in. */
+export type Draft = Pick<FundEntry, 'node' | 'kind'> &
+  Partial<Pick<FundEntry, 'source' | 'account' | 'fen' | 'memo' | 'target' | 'subject' | 'year'>>
+type Account = NonNullable<FundEntry['account']>
+
+export const SOURCES = ['dues', 'state', 'preTax', 'company'] as const
+
+/** The fields that each kind asks for. */
+export const FIELDS: Partial<Record<FundEntry['kind'], string[]>> = {
+  income: ['source', 'fen', 'memo'],
+  spend: ['source', 'fen', 'memo', 'decision'],
+  ask: ['source', 'fen', 'memo'],
+  allocate: ['target', 'source', 'fen', 'memo'],
+  return: ['target', 'percent'],
+  wages: ['fen'],
+  reverse: ['memo'],
+  void: ['memo'],
+  refund: ['memo'],
+  keep: ['memo'],
+  adjust: ['memo'],
+  handover: ['memo'],
+}
+
+/** These take effect without a second signature. */
+export const UNSIGNED = ['income', 'deposit', 'wages', 'settle', 'centre', 'ask']
+
+export function accountsOf(kind: FundEntry['kind'], source: FundEntry['source']): Account[] {
+  if (kind === 'income') return ['fromAbove', 'interest', 'other']
+  if (kind === 'adjust') return ['bank', 'fees']
+  if (!FIELDS[kind]?.includes('source')) return []
+  const uses: Account[] = ['training', 'materials', 'awards', 'hardship', 'repairs', 'fees']
+  return source === 'dues' ? uses : [...uses, 'activities', 'incentives']
+}
