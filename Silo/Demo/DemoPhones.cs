@@ -17,6 +17,7 @@ internal static class DemoPhones
 
         var phones = await Simulator.StartAsync(new Simulator(TimeProvider.System), 0, cancellation);
         configuration["WeCom:Base"] = phones.Urls.First();
+        configuration["Payments:Simulator"] ??= phones.Urls.First();
         configuration["WeCom:Corp"] = "demo";
         configuration["WeCom:Agent"] = "1";
         configuration["WeCom:Secret"] = RandomNumberGenerator.GetHexString(32);

@@ -11,7 +11,7 @@ using Web.SignIn;
 namespace Silo.Demo;
 
 /// <summary>
-/// The demo tenant: written once into an empty database, by the way any import goes. Only the headquarters' secretary,
+/// The demo tenant: written once into an empty database, by the way any import goes. Only the headquarters' secretary and finance officer,
 /// three members, a branch's secretary and deputy, the group's secretary, who operates the hub, and the secretary of the branch beside can sign in; their passwords are
 /// random for each data folder and kept there.
 /// </summary>
@@ -39,6 +39,7 @@ internal static class DemoTenant
             return kept;
         }
         var plan = Plan();
+        plan = plan with { Offices = [.. plan.Offices, DemoDues.FinancePost(plan)] };
         var signIns = Choose(plan).Select(pair => new DemoSignIn(
             pair.Role, pair.Member.Number, Password())).ToList();
         // The file first: people without a password are of no use, a file without people is written anew.
@@ -47,6 +48,7 @@ internal static class DemoTenant
         await new RosterWriter(database, TimeProvider.System).ImportAsync(DemoEnterprises.Plan(plan), null, cancellation);
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
+        await DemoDues.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
@@ -108,6 +110,7 @@ internal static class DemoTenant
 
         var beside = plan.Nodes.First(node => node.Kind == NodeKind.Branch && node.Id != registered.Node && node.Parent == plan.Nodes.First(own => own.Id == registered.Node).Parent);
         yield return ("secretary of the branch beside it 相邻支部书记", Holder(Role.Secretary, beside.Id));
+        yield return ("finance officer of the headquarters 财务", Holder(Role.Finance, headquarters.Id));
 
         RosterMember Holder(Role role, string node)
         {

@@ -16,7 +16,7 @@ public sealed class EveryScreenTests(DemoHub hub)
 
     private static readonly string[] Officers =
     [
-        "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/pocket", "/org/cards", "/org/unit-transfer",
+        "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/cards", "/org/unit-transfer",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats",
     ];
@@ -24,7 +24,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     private static readonly string[] Members =
     [
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
-        "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/password",
+        "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/password",
     ];
 
     [Fact]

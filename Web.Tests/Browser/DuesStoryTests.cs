@@ -1,0 +1,28 @@
+using static Microsoft.Playwright.Assertions;
+
+namespace Web.Tests.Browser;
+
+[Trait("Category", "Browser")]
+[Collection(MembersHub.Name)]
+public sealed class DuesStoryTests(DemoHub hub)
+{
+    [Fact]
+    public async Task Three_taps_pay_50_and_the_second_device_shows_it()
+    {
+        await using var phone = await hub.VisitAsync("dues-phone", phone: true);
+        await using var other = await hub.VisitAsync("dues-other", phone: true);
+        foreach (var device in new[] { other, phone })
+        {
+            await device.ReturnAsync(hub.SignIns[1]);
+            await device.GoAsync("/me");
+            await Expect(device.At("me-number")).ToBeVisibleAsync();
+            await Expect(device.At("dues-card")).ToContainTextAsync(device.Says("应缴 50.00 元", "¥50.00 due"));
+        }
+
+        await phone.At("dues-open").ClickAsync();
+        await phone.At("dues-pay").ClickAsync();
+        await phone.At("provider-pay").ClickAsync();
+        await Expect(phone.At("dues-receipt")).ToContainTextAsync("伍拾元整");
+        await Expect(other.At("dues-card")).ToContainTextAsync(other.Says("已交纳", "Paid"));
+    }
+}
