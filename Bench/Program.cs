@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Bench.Connections;
+using Bench.Dues;
 using Bench.Fanout;
 using Bench.Faults;
 using Bench.Fuzz;
@@ -19,6 +20,7 @@ using Spectre.Console;
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 return await new RootCommand("bench: load for the hub")
 {
+    DuesCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(), MonthCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();

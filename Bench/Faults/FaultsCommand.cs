@@ -11,7 +11,7 @@ internal static class FaultsCommand
         var only = new Option<string[]>("--only") { Description = "the scenarios to play, such as R6", AllowMultipleArgumentsPerToken = true };
         var members = Number("--members", 2_000, "connected members");
         var storm = Number("--storm", 5_000, "members of the reconnect storm (R11)");
-        var rounds = Number("--rounds", 20, "kills (R1); at most five restarts of the database (R6)");
+        var rounds = Number("--rounds", 20, "kills (R1); at most five restarts of the database (R6) and ten rounds of payments (R23)");
         var away = Number("--away", 60, "seconds without the database (R7)");
         var rate = Number("--rate", 20, "messages a second over all members");
         var worlds = Number("--worlds", 10_000, "seeded worlds of the models");

@@ -25,6 +25,7 @@ public static class Scenarios
         Suite("R21", "histories of grain, relays and clients under faults", "R21_"),
         Suite("WALK", "random walks of members, nodes and cases, in full length", "_random_"),
         new("R22", "kill -9 the silo that keeps the counts or changes the tree", Cluster.CountsKilled.RunAsync),
+        new("R23", "kill -9 the hub during a thousand payments through misbehaving providers", PaymentsKilled.RunAsync),
         Suite("R26", "each provider of messages in turn hangs, refuses, swallows or loses its answer", "R26_"),
         new("R27", "idle sockets reset in the moment in which they are pinged", PingedAway.RunAsync),
         new("R28", "the clock jumps by an hour, back and ahead, under load", ClockSet.RunAsync),
