@@ -19,6 +19,7 @@ internal static class DemoPhones
         configuration["Platforms:Gateway"] ??= phones.Urls.First() + PlatformsPlayed.Path;
         configuration["Platforms:Secret"] ??= PlatformsPlayed.Secret;
         configuration["WeCom:Base"] = phones.Urls.First();
+        configuration["Payments:Simulator"] ??= phones.Urls.First();
         configuration["WeCom:Corp"] = "demo";
         configuration["WeCom:Agent"] = "1";
         configuration["WeCom:Secret"] = RandomNumberGenerator.GetHexString(32);

@@ -16,7 +16,7 @@ public sealed class EveryScreenTests(DemoHub hub)
 
     private static readonly string[] Officers =
     [
-        "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/pocket", "/org/cards", "/org/unit-transfer",
+        "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/cards", "/org/unit-transfer",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
         "/org/hours", "/org/classes", "/org/classes/edit",
@@ -26,7 +26,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     [
         "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/me/suggestions",
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
-        "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/password",
+        "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/password",
         "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
     ];
 

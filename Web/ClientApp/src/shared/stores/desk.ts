@@ -16,6 +16,7 @@ const KINDS = [
   'declarations',
   'development',
   'lesson',
+  'funds',
   'moderation',
   'offices',
   'study',
