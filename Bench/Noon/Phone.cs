@@ -34,7 +34,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
         await CallAsync("me");
         var cards = Task.WhenAll(Today.Select(path => CallAsync(path)));
         await _live.ConnectAsync(lunch.Url, token, lunch.Cancellation);
-        await _live.CallAsync("Hello", """{"locale":"zh"}""");
+        await InvokeAsync("Hello", new { locale = "zh" });
         var pick = (await cards)[0].GetProperty("pick");
         (_item, _version) = (pick.GetProperty("id").GetString()!, pick.GetProperty("version").GetInt64());
         _chat = (await cards)[1].GetProperty("chats")[0].GetProperty("id").GetString()!;

@@ -1,4 +1,5 @@
 using System.Data;
+using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
 
 namespace Storage.Sqlite;
@@ -7,10 +8,10 @@ namespace Storage.Sqlite;
 /// A connection that keeps its queries prepared. Dapper creates a command for every call, and SQLite takes longer to plan
 /// a short query than to run it. Npgsql has such a cache built in; Microsoft.Data.Sqlite does not.
 /// </summary>
-internal sealed class ReadConnection(string settings) : SqliteConnection(settings)
+internal sealed partial class ReadConnection(string settings) : SqliteConnection(settings)
 {
     /// <summary>Enough for all pages that members open. A full cache is emptied, and the frequent queries come back first.</summary>
-    internal const int Capacity = 128;
+    internal const int Capacity = 192;
 
     private readonly Dictionary<string, SqliteCommand> _prepared = new(StringComparer.Ordinal);
     private SqliteDataReader? _reader;
@@ -27,7 +28,7 @@ internal sealed class ReadConnection(string settings) : SqliteConnection(setting
                 _prepared.Clear();
             }
 
-            _prepared.Add(query.CommandText, command = new SqliteCommand(query.CommandText, this));
+            _prepared.Add(query.CommandText, command = new SqliteCommand(Limit().Replace(query.CommandText, "$0 + 0"), this));
         }
 
         command.Transaction = query.Transaction;
@@ -35,6 +36,10 @@ internal sealed class ReadConnection(string settings) : SqliteConnection(setting
         command.Parameters.AddRange(query.Parameters.Cast<SqliteParameter>());
         return _reader = command.ExecuteReader(behavior);
     }
+
+    // SQLite plans a statement again on every run if its limit is a bare parameter, but not if it is an expression.
+    [GeneratedRegex(@"\blimit @\w+")]
+    private static partial Regex Limit();
 
     private sealed class Query(ReadConnection connection) : SqliteCommand
     {

@@ -184,7 +184,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     {
         Tally.Frame();
         var reader = new Utf8JsonReader(json);
-        var (type, call, ok, number) = (0, 0, false, 0L);
+        var (type, call, ok, number) = (0, 0, true, 0L);
         while (reader.Read())
         {
             if (reader.TokenType != JsonTokenType.PropertyName)
@@ -213,6 +213,10 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             {
                 reader.Read();
                 type = reader.GetInt32();
+            }
+            else if (reader.CurrentDepth == 1 && reader.ValueTextEquals("error"u8))
+            {
+                ok = false;
             }
             else if (reader.ValueTextEquals("invocationId"u8))
             {
@@ -256,6 +260,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             return (ok, reader.GetInt64());
         }
 
+        ok &= !reader.ValueTextEquals("refusal"u8);
         reader.Skip();
         return (ok, number);
     }

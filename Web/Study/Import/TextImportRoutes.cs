@@ -39,7 +39,7 @@ public sealed class TextImportRoutes : IRoutes
             return Rulebook.StudyImportSize;
         }
 
-        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, chat: false, cancellation);
+        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, cancellation);
         if (turn.Refusal is { } full)
         {
             return full;
