@@ -39,7 +39,7 @@ public sealed class TextImportRoutes : IRoutes
             return Rulebook.StudyImportSize;
         }
 
-        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, cancellation);
+        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, ownLimit: false, cancellation);
         if (turn.Refusal is { } full)
         {
             return full;
