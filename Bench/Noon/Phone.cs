@@ -12,7 +12,7 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15);
 
     /// <summary>What 今天 loads once the app knows who is signed in. A browser test compares this list with the client's.</summary>
-    internal static readonly string[] Today = ["study", "chats", "now", "me/own", "me/notices", "consultations", "censuses", "transfers"];
+    internal static readonly string[] Today = ["study", "chats", "now", "me/own", "me/notices", "consultations", "censuses", "transfers", "me/dues"];
 
     private const int ReflectsEvery = 10;
     private static readonly Tally Unmeasured = new();
@@ -46,7 +46,9 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     {
         await CallAsync($"study/items/{_item}");
         await InvokeAsync("WatchItem", _item, true);
-        await Task.WhenAll(CallAsync($"study/items/{_item}/reflections"), CallAsync($"study/items/{_item}/read", new { version = _version, place = 0 }));
+        await Task.WhenAll(
+            CallAsync($"study/items/{_item}/reflections"), CallAsync($"study/items/{_item}/script"),
+            CallAsync($"study/items/{_item}/read", new { version = _version, place = 0 }));
     });
 
     public async Task ReadAsync(TimeSpan time)
