@@ -1,3 +1,4 @@
+using System.Text;
 using Grains.Media;
 
 namespace Grains.Tests.Media;
@@ -27,6 +28,18 @@ public sealed class RecordingTests
     [InlineData("h264-444.mp4")]
     public void What_does_not_play_on_every_phone_is_refused(string file) => Assert.Null(Probe(SampleRecordings.Read(file)));
 
+    [Theory]
+    [InlineData("android-location.mp4")]
+    [InlineData("iphone-location.mov")]
+    public void The_place_where_a_video_was_taken_is_erased(string file)
+    {
+        var bytes = SampleRecordings.Read(file);
+        Assert.Contains("+116.3", Encoding.Latin1.GetString(bytes), StringComparison.Ordinal);
+        Recording.RemoveLocation(new MemoryStream(bytes));
+        Assert.DoesNotContain("+116.3", Encoding.Latin1.GetString(bytes), StringComparison.Ordinal);
+        Assert.Equal(2, Probe(bytes)!.Seconds);
+    }
+
     [Fact]
     public void A_truncated_file_or_one_that_only_starts_like_a_recording_is_refused()
     {
@@ -46,6 +59,7 @@ public sealed class RecordingTests
         {
             bytes[at] ^= 0xFF;
             Assert.Null(Record.Exception(() => Probe(bytes)));
+            Assert.Null(Record.Exception(() => Recording.RemoveLocation(new MemoryStream([.. bytes]))));
             bytes[at] ^= 0xFF;
         }
     }

@@ -112,6 +112,7 @@ public sealed class LessonService(
     {
         file.SetLength(0);
         await uploads.Assemble(member, upload, file, default);
+        Recording.RemoveLocation(file);
         return file.Length != bytes ? (Rulebook.LessonIncomplete, null)
             : Recording.Probe(file) is not { } recording ? (Rulebook.RecordingType, null)
             : recording.Seconds > LessonRules.SecondsMost ? (Rulebook.LessonSize, null)

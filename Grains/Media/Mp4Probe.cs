@@ -9,6 +9,7 @@ namespace Grains.Media;
 /// </summary>
 internal sealed class Mp4Probe(Stream file)
 {
+    private const int MetadataMost = 64 * 1024;
     private readonly Dictionary<long, Track> _tracks = [];
     /// <summary>Bounds the work that a hostile file can cause. Five minutes with one fragment per frame need less.</summary>
     private int _readsLeft = 1_000_000;
@@ -35,6 +36,41 @@ internal sealed class Mp4Probe(Stream file)
 
         Require(_tracks.Values.Any(static track => track.Ticks > 0) && Children(root, "mdat").Any(static data => data.End > data.Start));
         return new Recording(_tracks.Values.Any(static track => track.IsVideo) ? "video/mp4" : "audio/mp4", _tracks.Values.Max(static track => track.Ticks / track.Scale));
+    }
+
+    /// <summary>Turns metadata that names a place into padding of the same size, so every offset in the file stays valid.</summary>
+    public void RemoveLocation()
+    {
+        var root = new Box("", 0, file.Length);
+        var movie = Find(root, "moov");
+        var buffer = new byte[MetadataMost];
+        foreach (var box in Children(movie, "trak").Append(movie).Append(root).SelectMany(parent => Children(parent)))
+        {
+            if (box.Type is "udta" or "meta" or "uuid" && MayHoldLocation(box, buffer))
+            {
+                file.Position = box.TypeAt;
+                file.Write("free"u8);
+                file.Position = box.Start;
+                Array.Clear(buffer);
+                while (file.Position < box.End)
+                {
+                    file.Write(buffer, 0, (int)Math.Min(buffer.Length, box.End - file.Position));
+                }
+            }
+        }
+    }
+
+    /// <summary>Android writes ©xyz, 3GPP loci, an iPhone a key that ends in ISO6709, and XMP GPSLatitude.</summary>
+    private bool MayHoldLocation(Box box, byte[] buffer)
+    {
+        if (box.End - box.Start > buffer.Length)
+        {
+            return true;
+        }
+
+        var content = buffer.AsSpan(0, (int)(box.End - box.Start));
+        Fill(content, box, 0);
+        return content.IndexOf("xyz"u8) >= 0 || content.IndexOf("loci"u8) >= 0 || content.IndexOf("ISO6709"u8) >= 0 || content.IndexOf("GPS"u8) >= 0;
     }
 
     private void ReadTrack(Box box)
@@ -132,7 +168,7 @@ internal sealed class Mp4Probe(Stream file)
                 var given => (given, 8),
             };
             Require(size >= header && size <= rest.End - rest.Start);
-            var box = new Box(Name(rest, 4), rest.Start + header, rest.Start + size);
+            var box = new Box(Name(rest, 4), rest.Start + header, rest.Start + size, rest.Start + 4);
             if (type is null || box.Type == type)
             {
                 yield return box;
@@ -172,7 +208,7 @@ internal sealed class Mp4Probe(Stream file)
     }
 
     /// <summary>Where the content of a box is in the file.</summary>
-    private readonly record struct Box(string Type, long Start, long End)
+    private readonly record struct Box(string Type, long Start, long End, long TypeAt = 0)
     {
         public Box Skip(long bytes) => this with { Start = Start + bytes };
     }

@@ -8,6 +8,19 @@ public sealed record Recording(string ContentType, double Duration)
     /// <summary>Rounded, because encoders pad a recording by a frame or two.</summary>
     public int Seconds => (int)Math.Clamp(Math.Round(Duration), 1, int.MaxValue);
 
+    /// <summary>Erases where a camera says the video was taken, which is often the member's home.</summary>
+    public static void RemoveLocation(Stream file)
+    {
+        try
+        {
+            new Mp4Probe(file).RemoveLocation();
+        }
+        catch (InvalidDataException)
+        {
+            // Not MP4, or damaged. Whether it is accepted is decided elsewhere.
+        }
+    }
+
     /// <summary>Reads the format, codecs and length from the file's structure, without decoding it. Null for any other or a damaged file.</summary>
     public static Recording? Probe(Stream file)
     {

@@ -51,6 +51,7 @@ public sealed class SpooledClip : IAsyncDisposable
                 return (null, Rulebook.ClipSize);
             }
 
+            Recording.RemoveLocation(file);
             file.Position = 0;
             var start = new byte[Math.Min(ClipHeader.Enough, file.Length)];
             await file.ReadExactlyAsync(start, cancellation);
