@@ -103,6 +103,16 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
             Assert.Equal((town.From.Name, town.To.Name, Category.Full), Assert.Single(page.Transfers) is var one ? (one.From, one.To, one.Category!.Value) : default);
             Assert.Equal((come, left), Assert.Single(page.Sums) is var sum ? (sum.In, sum.Out) : default);
         }
+
+        // A whole unit has no category. The page must also open when it is the first row.
+        var unit = id + "-unit";
+        await hub.Database.Execute($"""
+            insert into transfer (id, kind, member_name, source_name, target_name, reason, note, opened_at, members, state, version, since, reminded)
+            select {unit}, kind, member_name, source_name, target_name, reason, note, opened_at, members, state, version, since, reminded from transfer where id = {id}
+            """);
+        await hub.Database.Execute($"insert into filing (id, matter, sent_to, addressee, body, queued_at, attempts) values ({unit}, {unit}, 'Source', {town.East.Id}, '', 0, 1)");
+        await hub.Database.Execute($"insert into filing_inbox (id, addressee, body, receipt, at) values ({unit}, {town.East.Id}, '', '', {hub.Clock.Now().AddMinutes(1)})");
+        Assert.Equal([null, Category.Full], (await received.Of([town.East.Id], hub.Clock.Now())).Transfers.Select(static it => it.Category));
     }
 
     [Theory]

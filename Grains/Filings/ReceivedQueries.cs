@@ -16,7 +16,6 @@ public sealed record ReceivedMonth(string Month, string Addressee, DateTimeOffse
 
 /// <summary>A transfer that an organisation was told of.</summary>
 /// <param name="Category">As it was on that day. Absent where a whole unit moved.</param>
-[method: ExplicitConstructor]
 public sealed record ReceivedTransfer(DateTimeOffset At, string From, string To, Category? Category, long Members);
 
 /// <summary>How many came into the organisations below and how many left them in a month.</summary>
@@ -38,10 +37,10 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
             select n.name as addressee, i.at, i.body from filing_inbox i join filing f on f.id = i.id join node n on n.id = i.addressee
             where i.addressee in {nodes} and f.sent_to in ('Centre', 'County') order by f.matter desc, n.name, n.id limit {Paging.Default}
             """, cancellation);
-        var transfers = await database.Query<ReceivedTransfer>($"""
+        var transfers = await database.Query<TransferRow>($"""
             select i.at, t.source_name as "from", t.target_name as "to", t.members,
                 coalesce((select c.from_category from organisation_change c
-                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at and c.from_category is not null order by c.seq limit 1), m.category) as category
+                    where c.subject = m.id and c.kind = 'Standing' and c.at > f.queued_at and c.from_category is not null order by c.seq limit 1), m.category, '') as category
             from filing_inbox i join filing f on f.id = i.id join transfer t on t.id = f.matter left join member m on m.id = t.member
             where i.addressee in {nodes} and f.sent_to in ('Source', 'Target') order by i.at desc, i.id limit {Paging.Default}
             """, cancellation);
@@ -51,7 +50,8 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
             where i.addressee in {nodes} and i.at >= {since} and f.sent_to in ('Source', 'Target') group by 1, 2
             """, cancellation);
         return new ReceivedFilings(
-            [.. months.Select(static row => JsonSerializer.Deserialize<NoticeBody>(row.Body, Json)!.Received(row.Addressee, row.At))], transfers,
+            [.. months.Select(static row => JsonSerializer.Deserialize<NoticeBody>(row.Body, Json)!.Received(row.Addressee, row.At))],
+            [.. transfers.Select(static row => new ReceivedTransfer(row.At, row.From, row.To, row.Category.Length == 0 ? null : Enum.Parse<Category>(row.Category), row.Members))],
             [
                 .. days.GroupBy(static row => Month.Of(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.Day)))).OrderByDescending(static it => it.Key.First)
                     .Select(static it => new TransferSums($"{it.Key}", Sum(it, FilingTo.Target), Sum(it, FilingTo.Source))),
@@ -65,6 +65,10 @@ public sealed class ReceivedQueries(HubDatabase database, HubCalendar calendar) 
 
     [method: ExplicitConstructor]
     private sealed record DayRow(long Day, FilingTo Side, long Members);
+
+    // SQLite takes a computed column's type from the first row, so a null there would make later categories unreadable.
+    [method: ExplicitConstructor]
+    private sealed record TransferRow(DateTimeOffset At, string From, string To, long Members, string Category);
 
     private sealed record NoticeBody(string Month, string Previous, string Sha256, NoticeSums[] Sums)
     {

@@ -2,7 +2,7 @@ export default {
   title: 'Filings',
   lead: 'At midnight to the 2nd you receive the month before, as sums. One person’s figures open only to settle a dispute, and each look is on record.',
   months: 'Months',
-  none: 'The first one comes on the 2nd of next month.',
+  none: 'Filings go to the county committee and the centre on the 2nd. Any you receive will appear here.',
   people: '{n} Party members',
   disputed: '{n} with a figure being checked',
   adjusted: 'Adjustment of {month}, {n} people',
