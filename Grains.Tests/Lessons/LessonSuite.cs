@@ -252,6 +252,15 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         async Task<long?> CountedAsync() => (await Get<MonthLines>().Of(_speaker.Member, Month.Of(Today))).Figures[(int)MonthFigure.Lessons].Count;
     }
 
+    [Fact]
+    public async Task The_speakers_list_shows_a_withdrawn_lesson_below_a_newer_one()
+    {
+        Assert.Null(await Get<LessonService>().Withdraw(_speaker, await RecordAsync(), new WithdrawLesson(Request(), "重录")));
+        hub.Clock.Advance(TimeSpan.FromMinutes(1));
+        await RecordAsync();
+        Assert.Equal([null, "重录"], (await Lessons.Own(_speaker.Member, null)).Items.Select(static it => it.WithdrawnWhy));
+    }
+
     private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();
 
     private void GoTo(DateOnly day) => hub.Clock.Advance(_calendar.At(day, TimeOnly.MinValue) - hub.Clock.GetUtcNow());

@@ -7,7 +7,7 @@ import { useLive } from '@/shared/stores/live'
 /** Plays a lesson and sends heartbeats while it does. The hub works out the time by its own clock. */
 const props = defineProps<{ lesson: Lesson }>()
 /** Lets the page check for a withdrawal: the browser may have the whole file already. */
-const emit = defineEmits<{ play: [] }>()
+const emit = defineEmits<{ check: [] }>()
 const EVERY_MS = 15_000
 const live = useLive()
 const failed = ref(false)
@@ -21,7 +21,10 @@ function started() {
   failed.value = false
   if (timer) return
   beat(false)
-  timer = setInterval(() => beat(true), EVERY_MS)
+  timer = setInterval(() => {
+    beat(true)
+    emit('check')
+  }, EVERY_MS)
 }
 function stopped() {
   if (timer) beat(true)
@@ -40,7 +43,7 @@ onUnmounted(stopped)
     :src="link('/api/lessons/{id}/recording', { id: lesson.id })"
     :aria-label="lesson.title"
     data-testid="lesson-player"
-    @play="emit('play')"
+    @play="emit('check')"
     @playing="started"
     @pause="stopped"
     @waiting="stopped"
