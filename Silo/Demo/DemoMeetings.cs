@@ -9,7 +9,7 @@ using Storage.Journal;
 namespace Silo.Demo;
 
 /// <summary>
-/// The life of one branch of the demo, that of the registered member who can sign in: yesterday's meeting with its signed
+/// The life of one branch of the demo, that of the registered member who can sign in: a 党课 and yesterday's meeting with signed
 /// minutes, a gathering that is going on, and one that is planned. Whoever can sign in, but for its secretary, finds the own
 /// seat empty.
 /// </summary>
@@ -48,10 +48,8 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         var noon = new DateTimeOffset(calendar.DateOf(now).ToDateTime(new TimeOnly(12, 10)), calendar.Offset).ToUniversalTime();
         if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Planned'") is null)
         {
-            var yesterday = await PlanAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday.Topic, noon.AddDays(-1));
-            await HoldAsync(yesterday.Gathering, noon.AddDays(-1), DemoTalk.Yesterday);
-            await yesterday.Gathering.TellAsync(noon.AddDays(-1) + Underway, new Close(secretary));
-            await yesterday.Gathering.SignAsync(noon.AddDays(-1) + (2 * Underway), secretary);
+            await FinishAsync(GatheringType.Lesson, DemoTalk.Lesson, noon.AddDays(-8), Length - Pause);
+            await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Underway);
             await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
         }
 
@@ -66,6 +64,14 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
                 _store, journal,
                 new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens),
                 Length));
+        }
+
+        async Task FinishAsync(GatheringType type, DemoTalk talk, DateTimeOffset opened, TimeSpan lasted)
+        {
+            var (_, gathering) = await PlanAsync(type, talk.Topic, opened);
+            await HoldAsync(gathering, opened, talk);
+            await gathering.TellAsync(opened + lasted, new Close(secretary));
+            await gathering.SignAsync(opened + lasted + Underway, secretary);
         }
 
         async Task HoldAsync(ToldGathering gathering, DateTimeOffset opened, DemoTalk talk)

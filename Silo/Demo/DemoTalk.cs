@@ -7,6 +7,15 @@ internal sealed record DemoTalk(string Topic, Said[] Lines, Said[] Questions, st
     public const string Away = "出差在外";
     public const string Planned = "主题党日：到社区帮老人办事";
 
+    public static readonly DemoTalk Lesson = new(
+        "党课：没有调查，没有发言权",
+        [
+            new(0, "今天读《反对本本主义》，再说说我们走访值班点该怎么问。"),
+            new(6, "别只问“有没有困难”。跟着上一个夜班，就都知道了。"),
+        ],
+        [],
+        []);
+
     public static readonly DemoTalk Yesterday = new(
         "新同事来了，谁来带、怎么带",
         [

@@ -54,7 +54,7 @@ internal static class DemoTenant
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
-        await DemoMonth.RecordAsync(database, TimeProvider.System.GetUtcNow());
+        await DemoMonth.RecordAsync(database, plan.Members.First(member => member.Number == signIns[1].Number).Node, TimeProvider.System.GetUtcNow());
         await GivePhonesAsync(database);
         return signIns;
     }
