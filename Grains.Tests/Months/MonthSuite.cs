@@ -46,6 +46,13 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
+    public async Task A_month_before_the_first_filing_is_not_shown_as_still_to_be_filed()
+    {
+        await CloseAsync();
+        Assert.True(await Lines.Of(_scene.Editor(_scene.Branch).Member, Month.Of(new DateOnly(2020, 1, 1))) is { Filed: true, Figures: [] });
+    }
+
+    [Fact]
     public async Task Each_figure_counts_what_the_rule_says_and_opens_to_the_events_behind_it()
     {
         var member = await _scene.MemberAsync(_scene.Branch);

@@ -71,6 +71,7 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
         foreach (var days in new[] { 1, 7, 30 })
         {
             Assert.Equal(day.AddDays(days), Assert.Single((await OpenAsync()).Mistakes).Day);
+            Assert.Equal(day.AddDays(days), Assert.Single(await _quiz.Mistakes(_reader)).Day);
             hub.Clock.Advance(TimeSpan.FromDays(days - 1));
             Assert.Equal(days == 1 ? 1 : 0, (await OpenAsync()).Cards.Length);
             hub.Clock.Advance(TimeSpan.FromDays(1));

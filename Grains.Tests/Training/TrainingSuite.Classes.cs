@@ -1,5 +1,6 @@
 using Grains.Members;
 using Grains.Rules;
+using Grains.Tests.Gateways;
 using Grains.Training;
 using Storage;
 
@@ -115,6 +116,34 @@ public abstract partial class TrainingSuite
         async Task<string?> Code() => (await checkIns.Hall(Organiser, id))!.Code;
 
         Task<Refusal?> Enter(Actor person, string? code) => checkIns.ByCode(person, id, new CheckInByCode(NewId, code));
+    }
+
+    [Fact]
+    public async Task An_organiser_can_see_the_key_or_sit_the_exam_but_not_both()
+    {
+        var (classes, plan, colleague) = (Get<Classes>(), Plan() with { Online = true, Hours = 1 }, _scene.Writer(_scene.Beijing));
+        var (sat, read) = (await OpenAsync(plan), await OpenAsync(plan));
+        Assert.Null(await classes.Save(colleague, sat, new SaveClass(NewId, 2, plan with { Title = "改名" }, null)));
+        Assert.True(await Get<ClassQueries>().Desk(colleague, sat) is { Editable: true, Questions: null });
+        await SitAsync(sat, colleague, 5, handIn: false);
+        Assert.Equal(Rulebook.TrainingStarted, await classes.ShowKey(colleague, sat, Request));
+
+        Assert.Null(await classes.ShowKey(colleague, read, Request));
+        Assert.Equal(5, (await Get<ClassQueries>().Desk(colleague, read))!.Questions!.Length);
+        Assert.Equal(Rulebook.TrainingExaminer, await Get<Exams>().Start(colleague, read, Request));
+        Assert.Null(await classes.Save(colleague, read, new SaveClass(NewId, 2, plan, Questions[1..])));
+        Assert.Equal(Rulebook.TrainingExaminer, await Get<Exams>().Start(Organiser, read, Request));
+    }
+
+    [Fact]
+    public async Task The_class_desk_is_notified_of_an_enrolment_and_a_check_in()
+    {
+        var desk = await Node.UpAsync(Get<IGrainFactory>(), Organiser.Member);
+        var id = await OpenAsync(Plan(), _member);
+        Assert.Equal(new("class-desk", id), (await desk.NextAsync()).Notice);
+        Assert.Null(await TickAsync(id, _member));
+        Assert.Equal(new("class-desk", id), (await desk.NextAsync()).Notice);
+        await desk.DownAsync();
     }
 
     [Fact]

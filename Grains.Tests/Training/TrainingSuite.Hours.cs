@@ -37,6 +37,26 @@ public abstract partial class TrainingSuite
     }
 
     [Fact]
+    public async Task A_lesson_in_a_life_group_or_virtual_branch_gives_no_hours()
+    {
+        foreach (var (type, node) in new[] { (GatheringType.Lesson, "l-runners"), (GatheringType.ThemeDay, "v-couriers") })
+        {
+            var id = await GatherAsync(type, 60, (_member, 60));
+            await Get<HubDatabase>().Execute($"update gathering set node = {node} where id = {id}");
+        }
+
+        Assert.Equal(0, (await HoursAsync()).Hours);
+    }
+
+    [Fact]
+    public async Task The_history_of_hours_includes_earlier_years()
+    {
+        await GatherAsync(GatheringType.Lesson, 90, (_member, 90));
+        Advance(TimeSpan.FromDays(365));
+        Assert.Equal([(Year - 1, 1.5), (Year, 0)], (await Get<Hours>().History(_member.Member).ToListAsync()).TakeLast(2).Select(static it => (it.Year, it.Hours)));
+    }
+
+    [Fact]
     public async Task A_course_gives_its_hours_once_after_a_passed_quiz()
     {
         var id = await OpenAsync(Plan() with { Online = true, Hours = 2.5 });

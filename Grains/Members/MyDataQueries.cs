@@ -175,6 +175,9 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select c.title, a.started_at, a.ends_at, a.answers, a.score from training_attempt a join training_class c on c.id = a.class
             where a.member = @Member order by a.started_at
             """),
+        new("examKeys", "出题与查看答案", ["training_examiner"], """
+            select c.title from training_examiner e join training_class c on c.id = e.class where e.member = @Member order by c.created_at
+            """),
         new("certificates", "培训证书", ["training_certificate"], """
             select t.id, c.title, t.issued_at, t.expires_at, t.revoked_at, t.revoke_reason from training_certificate t join training_class c on c.id = t.class
             where t.member = @Member order by t.issued_at

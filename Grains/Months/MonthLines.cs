@@ -23,7 +23,8 @@ public sealed class MonthLines(HubDatabase database, MonthFacts facts, HubCalend
     public async Task<MonthLine> Of(string member, Month month, CancellationToken cancellation = default)
     {
         var filed = await database.Query<MonthRow>($"select * from month_line where about = {month.Text} and member = {member} order by month, since", cancellation);
-        var frozen = filed.Count > 0 || await database.First<string>($"select month from month_close where month = {month.Text}", cancellation) is not null;
+        // Months before the hub began to count have no row of their own, and will never be filed.
+        var frozen = filed.Count > 0 || await database.First<string>($"select month from month_close where month >= {month.Text} limit 1", cancellation) is not null;
         var (spans, figures) = frozen ? ([], []) : await Now(member, month, cancellation);
         var first = filed.Where(static row => row.Month == row.About).ToList();
         if (frozen)

@@ -464,7 +464,7 @@ public static class Rulebook
     public static readonly Refusal TrainingCodeTries = new("training.code-tries", "尝试次数太多，请找工作人员为你签到。", "Too many tries. Ask the organiser to check you in by name.");
     public static readonly Refusal TrainingOwn = new("training.own", "不能为自己登记，请另一位负责人办理。", "You can't record this for yourself. Ask another officer.", 403);
     public static readonly Refusal TrainingCertified = new("training.certified", "这位学员已有证书，要先撤销证书才能取消签到。", "Revoke this person's certificate before you undo a check-in.");
-    public static readonly Refusal TrainingExaminer = new("training.examiner", "题目是你出的，你不能作答。", "You wrote these questions, so you can't answer them.", 403);
+    public static readonly Refusal TrainingExaminer = new("training.examiner", "你出过题或看过答案，不能作答。", "You wrote these questions or saw the key, so you can't answer them.", 403);
     public static readonly Refusal TrainingExamTime = new("training.exam-time", "考试从最后一个半天开始，到结课后 7 天为止。", "The exam is open from the last half-day until 7 days after the class ends.");
     public static readonly Refusal TrainingAttempts = new("training.attempts", "次数用完了。结业考试共 2 次，课程测验每天 3 次。", "You have no attempts left. An exam allows 2, and a course quiz 3 a day.");
     public static readonly Refusal TrainingPassed = new("training.passed", "你已经通过了。", "You have already passed.");

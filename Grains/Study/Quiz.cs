@@ -80,6 +80,10 @@ public sealed class Quiz(
         return (null, await View(by, asked.Day, true, cancellation));
     }
 
+    /// <summary>The questions that will come back. Unlike opening the quiz, this deals no round.</summary>
+    public async Task<QuizMistake[]> Mistakes(Actor by, CancellationToken cancellation = default) =>
+        (await View(by, calendar.DateOf(clock.GetUtcNow()), dealt: false, cancellation)).Mistakes;
+
     /// <summary>Days that the process did not come to, and those that a corrected key concerns.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation) =>
         await Task.WhenAll((await database.Query<(string Member, DateOnly Day)>($"select member, day from quiz_due order by member, day limit {AtOnce}", cancellation))

@@ -70,13 +70,18 @@ create table training_class (
     course_minutes bigint not null default 0,
     exam_minutes bigint not null default 0,
     questions ctext not null default '',
-    -- The officer who last changed the questions.
-    examiner ctext not null default '',
     starts_at bigint,
     ends_at bigint,
     cancel_reason ctext
 );
 create index training_class_node on training_class (node, state);
+
+-- Officers who wrote the questions or asked for the key. They cannot sit the exam.
+create table training_examiner (
+    class ctext not null references training_class (id),
+    member ctext not null references member (id),
+    primary key (class, member)
+);
 
 create table training_half_day (
     class ctext not null references training_class (id),

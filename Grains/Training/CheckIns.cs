@@ -17,7 +17,7 @@ public sealed record CheckInByName(string? RequestId, string? Member, [property:
 public sealed record HallCode(string Title, string NodeName, HalfDay? HalfDay, string? Code, long ChangesIn, long CheckedIn);
 
 /// <summary>Checking in to each half-day of a class.</summary>
-public sealed class CheckIns(CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TimeProvider clock) : IFeature
+public sealed class CheckIns(CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TrainingNotices notices, TimeProvider clock) : IFeature
 {
     private const int MaxTries = 10;
     private const long CodeMs = ClassRules.CodeSeconds * 1_000;
@@ -75,7 +75,8 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
         .Must(Enrolments.KeepsPlace(row.Id, member))
         .May($"insert into training_check_in (class, member, nth, at, entered_by) values ({row.Id}, {member}, {nth}, {now}, {officer}) on conflict do nothing")
         .May(await certificates.IssueIfEarned(row.Id, member, now))
-        .Tell(member, TrainingNotices.Changed, row.Id);
+        .Tell(member, TrainingNotices.Changed, row.Id)
+        .Then(await notices.RefreshDesk(row.Id));
 
     private async Task<Changes> Undo(string id, string member, int nth)
     {
@@ -84,6 +85,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
             .Must($"{Enrolments.KeepsPlace(id, member)} and not exists ({certificate})")
             .May($"delete from training_check_in where class = {id} and member = {member} and nth = {nth}")
             .Audit(TrainingActions.UndoCheckIn, member, id)
-            .Tell(member, TrainingNotices.Changed, id);
+            .Tell(member, TrainingNotices.Changed, id)
+            .Then(await notices.RefreshDesk(id));
     }
 }

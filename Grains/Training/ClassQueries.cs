@@ -30,9 +30,10 @@ public sealed record ClassView(
 public sealed record Participant(string Member, string? Name, string? Unit, int[] CheckedIn, Certificate? Certificate);
 
 /// <summary>A class as its organiser sees it: participants by name, and the waiting list in its order.</summary>
-/// <param name="Questions">Absent once the plan can no longer be edited.</param>
+/// <param name="Questions">Only for officers who wrote them or asked for the key, and only while the plan can be edited.</param>
 public sealed record ClassDesk(
-    ClassBrief Brief, string Node, long Version, ClassPlan Plan, string? BaseName, string? CancelReason, QuizQuestion[]? Questions, Participant[] Participants, Participant[] Waiting);
+    ClassBrief Brief, string Node, long Version, ClassPlan Plan, string? BaseName, string? CancelReason, bool Editable, QuizQuestion[]? Questions,
+    Participant[] Participants, Participant[] Waiting);
 
 /// <summary>Classes that have started, and their 人次: each person who checked in counts once per class.</summary>
 [method: ExplicitConstructor]
@@ -78,8 +79,10 @@ public sealed class ClassQueries(
         var lines = people.ToLookup(static it => it.Placed, it => TrainingRights.SeesName(by, row.Node, new Subject(it.Id, it.Path), settings)
             ? new Participant(it.Id, it.Name, it.Unit, [.. checkIns[it.Id]], issued.GetValueOrDefault(it.Id))
             : new Participant(it.Id, null, null, [.. checkIns[it.Id]], null));
+        var questions = QuizRules.Read(row.Questions);
+        var showsKey = row.IsEditable && (questions.Length == 0 || await store.IsExaminer(id, by.Member));
         return new ClassDesk(
-            brief, row.Node, row.Version, row.Plan, row.BaseName, row.CancelReason, row.IsEditable ? QuizRules.Read(row.Questions) : null,
+            brief, row.Node, row.Version, row.Plan, row.BaseName, row.CancelReason, row.IsEditable, showsKey ? questions : null,
             [.. lines[true].OrderBy(static it => it.Name, StringComparer.Ordinal)], [.. lines[false]]);
     }
 

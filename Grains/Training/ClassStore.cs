@@ -33,7 +33,7 @@ public sealed record TrainingRequest(string? RequestId);
 internal sealed record ClassRow(
     string Id, string Node, string Path, string NodeName, bool Online, ClassState State, long Version, string Secret, string Title, string Curriculum,
     string Teachers, string Funding, string Delivery, string Certification, string? Base, string? BaseName, int Places, bool OpenToHeads, int CourseMinutes,
-    int ExamMinutes, string Questions, string Examiner, DateTimeOffset? EndsAt, string? CancelReason, bool HasRecords)
+    int ExamMinutes, string Questions, DateTimeOffset? EndsAt, string? CancelReason, bool HasRecords)
 {
     public HalfDay[] HalfDays { get; init; } = [];
 
@@ -66,13 +66,17 @@ public sealed class ClassStore(HubDatabase database) : IFeature, INodeEnds
 
     internal static Sql Joined(Actor by) => $"select class from training_enrolment where member = {by.Member} union select class from training_attempt where member = {by.Member}";
 
+    internal static Sql Examiner(string id, string member) => $"select member from training_examiner where class = {id} and member = {member}";
+
+    internal async Task<bool> IsExaminer(string id, string member) => await database.First<string>(Examiner(id, member)) is not null;
+
     /// <summary>True for a place, false for the waiting list, null if the person has not enrolled.</summary>
     internal async Task<bool?> IsPlaced(string id, string? member) =>
         await database.First<long?>($"select placed from training_enrolment where class = {id} and member = {member ?? ""}") is { } placed ? placed == 1 : null;
 
     private async Task<ClassRow?> Find(string id, Sql condition) => await database.First<ClassRow>($"""
         select c.id, c.node, n.path, n.name as node_name, c.online, c.state, c.version, c.secret, c.title, c.curriculum, c.teachers, c.funding, c.delivery,
-            c.certification, c.base, b.name as base_name, c.places, c.open_to_heads, c.course_minutes, c.exam_minutes, c.questions, c.examiner, c.ends_at,
+            c.certification, c.base, b.name as base_name, c.places, c.open_to_heads, c.course_minutes, c.exam_minutes, c.questions, c.ends_at,
             c.cancel_reason, case when {HasRecords(id)} then 1 else 0 end as has_records
         from training_class c join node n on n.id = c.node left join training_base b on b.id = c.base where c.id = {id} and {condition}
         """) is { } row

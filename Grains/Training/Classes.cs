@@ -8,7 +8,7 @@ namespace Grains.Training;
 
 /// <summary>Creates or changes a class or an online course.</summary>
 /// <param name="Version">The version being edited; 0 for a new class.</param>
-/// <param name="Questions">The exam. A class without one gives hours but no certificate.</param>
+/// <param name="Questions">The exam. A class without one gives hours but no certificate. Null leaves the questions as they are.</param>
 public sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, QuizQuestion[]? Questions);
 
 /// <summary>Cancels a class or closes a course. Hours earned in a course stay.</summary>
@@ -35,14 +35,20 @@ public sealed class Classes(
         : !row.IsEditable ? Rulebook.TrainingStarted
         : asked.Version != row.Version ? Rulebook.TrainingVersion
         : asked.Plan?.Online != row.Online ? Rulebook.Invalid
-        : await Validate(row.Node, asked, now, async (plan, questions) =>
+        : await Validate(row.Node, asked with { Questions = asked.Questions ?? QuizRules.Read(row.Questions) }, now, async (plan, questions) =>
             row.State == ClassState.Open && ClassRules.AskOpen(plan, questions, now) is { } refusal ? refusal
             : new Changes()
                 .Must($"update training_class set version = version + 1 where id = {id} and version = {row.Version} and not {ClassStore.HasRecords(id)}")
                 .Audit(TrainingActions.Save, row.Node, id)
-                .Then(Write(id, plan, questions, QuizRules.Write(questions) == row.Questions ? row.Examiner : by.Member))
+                .Then(Write(id, plan, questions, asked.Questions is null ? null : by.Member))
                 .Then(plan.HalfDays.SequenceEqual(row.HalfDays) ? new Changes() : await notices.SendAll(TrainingNoticeKind.Rescheduled, id, Enrolled(id), now))
                 .Then(await enrolments.Resize(id, plan.Places, now))));
+
+    /// <summary>Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.</summary>
+    public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"show key {id}", async _ =>
+        await store.Organised(by, id) is not { } row ? Rulebook.NotFound
+        : !row.IsEditable ? Rulebook.TrainingStarted
+        : row.Lock().May(AddExaminer(id, by.Member)));
 
     public Task<Refusal?> Open(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"open {id}", async now =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
@@ -56,6 +62,7 @@ public sealed class Classes(
     public Task<Refusal?> Cancel(Actor by, string id, CancelClass asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
         : row.State == ClassState.Draft ? row.Lock()
+            .May($"delete from training_examiner where class = {id}")
             .May($"delete from training_half_day where class = {id}").Must($"delete from training_class where id = {id}").Audit(TrainingActions.Cancel, row.Node, id)
         : row.State == ClassState.Cancelled ? Rulebook.TrainingClosed
         : row.HasRecords && !row.Online ? Rulebook.TrainingStarted
@@ -69,12 +76,14 @@ public sealed class Classes(
             .Then(await notices.SendAll(TrainingNoticeKind.Cancelled, id, Enrolled(id), now)));
 
     /// <summary>The rows of a new class. The demo writes its classes with this too.</summary>
-    public static Changes Insert(string id, string node, ClassState state, ClassPlan plan, QuizQuestion[] questions, string examiner, DateTimeOffset now) => new Changes()
+    public static Changes Insert(string id, string node, ClassState state, ClassPlan plan, QuizQuestion[] questions, string? examiner, DateTimeOffset now) => new Changes()
         .Must($"""
             insert into training_class (id, node, online, state, version, secret, places, created_at)
             values ({id}, {node}, {plan.Online}, {state}, 1, {RandomNumberGenerator.GetHexString(SecretDigits)}, {plan.Places}, {now})
             """)
         .Then(Write(id, plan, questions, examiner));
+
+    private static Sql AddExaminer(string id, string member) => $"insert into training_examiner (class, member) values ({id}, {member}) on conflict do nothing";
 
     private static Sql Enrolled(string id) => $"select member from training_enrolment where class = {id}";
 
@@ -92,12 +101,12 @@ public sealed class Classes(
             : await save(plan, questions);
     }
 
-    private static Changes Write(string id, ClassPlan plan, QuizQuestion[] questions, string examiner)
+    private static Changes Write(string id, ClassPlan plan, QuizQuestion[] questions, string? examiner)
     {
         var changes = new Changes().May($"delete from training_half_day where class = {id}").Must($"""
             update training_class set title = {plan.Title}, curriculum = {plan.Curriculum}, teachers = {plan.Teachers}, funding = {plan.Funding},
                 delivery = {plan.Delivery}, certification = {plan.Certification}, base = {plan.Base}, open_to_heads = {plan.OpenToHeads},
-                course_minutes = {(int)(plan.Hours * 60)}, exam_minutes = {plan.ExamMinutes}, questions = {QuizRules.Write(questions)}, examiner = {examiner},
+                course_minutes = {(int)(plan.Hours * 60)}, exam_minutes = {plan.ExamMinutes}, questions = {QuizRules.Write(questions)},
                 starts_at = {plan.HalfDays.FirstOrDefault()?.StartsAt}, ends_at = {plan.HalfDays.LastOrDefault()?.EndsAt}
             where id = {id}
             """);
@@ -106,7 +115,7 @@ public sealed class Classes(
             changes.Must($"insert into training_half_day (class, nth, starts_at, ends_at) values ({id}, {nth}, {halfDay.StartsAt}, {halfDay.EndsAt})");
         }
 
-        return changes;
+        return examiner is null || questions.Length == 0 ? changes : changes.May(AddExaminer(id, examiner));
     }
 }
 

@@ -15,7 +15,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
     public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"enrol {id}", async now =>
         await store.Visible(by, id) is not { Online: false } row ? Rulebook.NotFound
         : !row.IsOpen(now) ? Rulebook.TrainingClosed
-        : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).May($"""
+        : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).Then(await notices.RefreshDesk(id)).May($"""
             insert into training_enrolment (class, member, nth, placed, at)
             values ({id}, {by.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment where class = {id}), case when {FreePlaces(id)} > 0 then 1 else 0 end, {now})
             on conflict do nothing
@@ -62,7 +62,8 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
         return TrainingNotices.Store(TrainingNoticeKind.Placed, id, next, now)
             .May($"update training_enrolment set placed = 1 where class = {id} and member in ({next})")
             // Everyone on the list has either a place or a new position.
-            .Then(await notices.Refresh(id, waiting));
+            .Then(await notices.Refresh(id, waiting))
+            .Then(await notices.RefreshDesk(id));
     }
 
     private static Sql TakenPlaces(string id) => $"select count(*) from training_enrolment where class = {id} and placed = 1";

@@ -23,7 +23,8 @@ public sealed record ExamQuestion(string Text, string[] Options, int? Choice, in
 public sealed record ExamView(int QuestionCount, int AttemptsLeft, Refusal? Blocked, DateTimeOffset? EndsAt, int? Score, bool Passed, ExamQuestion[] Questions);
 
 /// <summary>Exams and course quizzes. The deadline is a stored time, and the clock hands in whatever has passed it.</summary>
-public sealed class Exams(CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+public sealed class Exams(
+    CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TrainingNotices notices, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
 {
     private const int ExamAttempts = 2;
     private const int QuizAttemptsPerDay = 3;
@@ -45,7 +46,7 @@ public sealed class Exams(CommandRunner commands, HubDatabase database, ClassSto
             : await AskStart(row, by.Member, attempts, now) is { } refusal ? refusal
             : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).Must($"""
                 insert into training_attempt (class, member, nth, started_at, ends_at, answers)
-                values ({id}, {by.Member}, {attempts.Count}, {now}, {now.AddMinutes(row.ExamMinutes)}, {blank})
+                select {id}, {by.Member}, {attempts.Count}, {now}, {now.AddMinutes(row.ExamMinutes)}, {blank} where not exists ({ClassStore.Examiner(id, by.Member)})
                 """);
     });
 
@@ -91,7 +92,7 @@ public sealed class Exams(CommandRunner commands, HubDatabase database, ClassSto
     private async Task<Refusal?> AskStart(ClassRow row, string member, IReadOnlyList<AttemptRow> attempts, DateTimeOffset now) =>
         attempts is [.., { Passed: true }] ? Rulebook.TrainingPassed
         : row.State != ClassState.Open ? Rulebook.TrainingClosed
-        : row.Examiner == member ? Rulebook.TrainingExaminer
+        : await store.IsExaminer(row.Id, member) ? Rulebook.TrainingExaminer
         : !row.Online && await store.IsPlaced(row.Id, member) != true ? Rulebook.TrainingNoPlace
         : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || now >= row.EndsAt + OpenAfterClass) ? Rulebook.TrainingExamTime
         : AttemptsLeft(row, attempts, now) <= 0 ? Rulebook.TrainingAttempts
@@ -106,7 +107,8 @@ public sealed class Exams(CommandRunner commands, HubDatabase database, ClassSto
         return new Changes()
             .Must($"update training_attempt set score = {score}, ends_at = {at} where {attempt.IsRunning} and answers = {attempt.Answers}")
             .May(await certificates.IssueIfEarned(attempt.Class, attempt.Member, at))
-            .Tell(attempt.Member, TrainingNotices.Changed, attempt.Class);
+            .Tell(attempt.Member, TrainingNotices.Changed, attempt.Class)
+            .Then(await notices.RefreshDesk(attempt.Class));
     }
 
     private async Task<QuizQuestion[]> Questions(string id) => QuizRules.Read((await database.First<string>($"select questions from training_class where id = {id}"))!);

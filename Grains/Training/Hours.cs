@@ -27,10 +27,11 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
 
     public int ThisYear => calendar.DateOf(clock.Now()).Year;
 
-    /// <summary>The <see cref="HourKind"/> of the gathering <c>g</c>, or null if it gives no hours. Only officers can call a gathering in the tree (<c>b-…</c>).</summary>
+    /// <summary>The <see cref="HourKind"/> of the gathering <c>g</c>, or null if it gives no hours. Only the tree (<c>b-…</c>) counts, because anyone can found a group.</summary>
     internal static Sql KindOfGathering => $"""
-        case when g.type in ('Lesson', 'ThemeDay') then g.type
-            when g.type = 'Flash' and substr(g.node, 1, 2) = 'b-' and exists (select 1 from study_gathering s where s.gathering = g.id) then 'GroupStudy' end
+        case when substr(g.node, 1, 2) <> 'b-' then null
+            when g.type in ('Lesson', 'ThemeDay') then g.type
+            when g.type = 'Flash' and exists (select 1 from study_gathering s where s.gathering = g.id) then 'GroupStudy' end
         """;
 
     public bool IsYear(int year) => year >= FirstYear && year <= ThisYear;
@@ -65,6 +66,21 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
             });
             return new YearHours(year, figures.Sum(static it => it.Hours), person.Target, person.Ground, figures);
         });
+    }
+
+    /// <summary>Every year in which the member can have hours, oldest first.</summary>
+    public async IAsyncEnumerable<YearHours> History(string member)
+    {
+        var first = await database.First<long>($"""
+            select min(at) from (
+                select created_at as at from member where id = {member}
+                union all select at from attendance_mark where member = {member}
+                union all select h.starts_at from training_check_in k join training_half_day h on h.class = k.class where k.member = {member}) facts
+            """);
+        for (var year = Math.Clamp(calendar.DateOf(first.Moment()).Year, FirstYear, ThisYear); year <= ThisYear; year++)
+        {
+            yield return await Of(member, year);
+        }
     }
 
     /// <summary>Officers who checked the member in by name. They don't decide a dispute about those hours.</summary>

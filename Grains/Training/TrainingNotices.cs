@@ -17,6 +17,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
 {
     /// <summary>The live event that makes open pages reload.</summary>
     internal const string Changed = "training";
+    private const string DeskChanged = "class-desk";
 
     public Task<IReadOnlyList<TrainingNotice>> Of(string member, DateTimeOffset since, CancellationToken cancellation = default) => database.Query<TrainingNotice>($"""
         select t.kind, t.subject, coalesce(c.title, b.name) as title, t.at
@@ -45,6 +46,15 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
                 """);
     }
 
-    internal async Task<Changes> Refresh(string subject, Sql members) =>
-        (await database.Query<string>(members)).Aggregate(new Changes(), (changes, member) => changes.Tell(member, Changed, subject));
+    /// <summary>Reloads the desks of a class's organisers. An online course has no list of people to reload.</summary>
+    internal async Task<Changes> RefreshDesk(string id)
+    {
+        var roles = Array.ConvertAll(TrainingRights.Roles, static role => role.ToString());
+        return await database.First<string>($"select n.path from training_class c join node n on n.id = c.node where c.id = {id} and c.online = 0") is { } path
+            ? await Refresh(id, $"select distinct member from office where node in {path.Split('/')} and role in {roles} and ended_at is null", DeskChanged)
+            : new Changes();
+    }
+
+    internal async Task<Changes> Refresh(string subject, Sql members, string kind = Changed) =>
+        (await database.Query<string>(members)).Aggregate(new Changes(), (changes, member) => changes.Tell(member, kind, subject));
 }

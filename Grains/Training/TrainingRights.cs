@@ -7,9 +7,11 @@ namespace Grains.Training;
 /// <summary>Who organises training, and who it is for.</summary>
 internal static class TrainingRights
 {
+    public static readonly Role[] Roles = [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity];
+
     /// <summary>Posts that organise training. Virtual branches and life groups hold no classes.</summary>
     public static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it =>
-        it.Role is Role.Secretary or Role.Deputy or Role.Organisation or Role.Publicity && !VirtualBranches.Outside.IsOutside(it.Path));
+        Roles.Contains(it.Role) && !VirtualBranches.Outside.IsOutside(it.Path));
 
     public static bool Organises(Actor by, string path) => Posts(by).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
 

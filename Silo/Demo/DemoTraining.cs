@@ -83,7 +83,7 @@ internal static class DemoTraining
 
         void Add(string id, ClassPlan plan, string[] people)
         {
-            changes.Then(Classes.Insert(id, node, ClassState.Open, plan, Questions, "", At(-20, 9)));
+            changes.Then(Classes.Insert(id, node, ClassState.Open, plan, Questions, null, At(-20, 9)));
             foreach (var (nth, member) in people.Index())
             {
                 changes.Must($"insert into training_enrolment (class, member, nth, placed, at) values ({id}, {member}, {nth}, {nth < plan.Places}, {At(-19, 9)})");

@@ -46,6 +46,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal("矩阵", json.GetProperty("gatherings")[0].GetProperty("topic").GetString());
         Assert.Contains(json.GetProperty("corrections").EnumerateArray(), static one => one.GetProperty("wanted").GetString() == "13912345678");
         Assert.Contains(json.GetProperty("looks").EnumerateArray(), static one => one.GetProperty("by").GetString() == Tenant.Officer.Name);
+        Assert.Equal("Total", json.GetProperty("hours").EnumerateArray().Last().GetProperty("kind").GetString());
         Assert.Equal("test", json.GetProperty("sessions")[0].GetProperty("device").GetString());
         foreach (var part in MyDataQueries.Parts)
         {
@@ -62,7 +63,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         await zip.GetEntry("my-data.xlsx")!.Open().CopyToAsync(book);
         book.Position = 0;
         using var sheets = RosterFile.Open(book);
-        Assert.Equal([.. MyDataQueries.Parts.Select(static part => part.Title), "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
+        Assert.Equal([.. MyDataQueries.Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
         Assert.Contains(Tenant.Member.Number, sheets.Tables[0].Rows.ElementAt(1).Cells);
     }
 

@@ -21,7 +21,7 @@ public sealed record TrainingScene(string Id, DateTimeOffset Now)
     {
         var scene = new TrainingScene($"tc-{Guid.NewGuid():N}", hub.Clock.GetUtcNow());
         var (id, now, member) = (scene.Id, scene.Now, Tenant.Member.Id);
-        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(Classes.Insert(id, Tenant.Branch, ClassState.Open, scene.Plan, Questions, "", now)
+        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(Classes.Insert(id, Tenant.Branch, ClassState.Open, scene.Plan, Questions, null, now)
             .Must($"insert into training_enrolment (class, member, nth, placed, at) values ({id}, {member}, 1, 1, {now})")
             .Must($"insert into training_attempt (class, member, nth, started_at, ends_at, answers) values ({id}, {member}, 0, {now}, {now.AddMinutes(30)}, '-')")
             .Must($"insert into training_certificate (id, class, member, issued_at, expires_at) values ({id}, {id}, {member}, {now}, {now.AddYears(3)})")

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Grains.Audit;
 using Grains.Members;
 using Grains.Time;
+using Grains.Training;
 using Storage;
 using Web.Exports;
 
@@ -14,7 +15,7 @@ namespace Web.Data;
 /// <c>my-data.xlsx</c>, a sheet a part, to read. Written row by row into a spool, so that it costs no memory.
 /// </summary>
 public sealed class MyDataFile(
-    MyDataQueries data, AuditQueries audit, IGrainFactory grains, HubCalendar calendar, TimeProvider clock, Spool spools) : IFeature
+    MyDataQueries data, AuditQueries audit, Hours hours, IGrainFactory grains, HubCalendar calendar, TimeProvider clock, Spool spools) : IFeature
 {
     private const int LooksMost = 10_000;
 
@@ -25,10 +26,12 @@ public sealed class MyDataFile(
             ["at", "by", "action", "what", "place"],
             .. (await audit.LooksAtAsync(member, null, LooksMost, cancellation)).Select(static row => new object?[] { row.At, row.By, row.Action, row.What, row.Place }),
         ];
+        object?[][] credited = [["year", "kind", "title", "at", "hours"], .. (await hours.History(member).ToListAsync(cancellation)).SelectMany(static it => Rows(it.Year, it))];
         var own = Rows(await grains.GetGrain<IOwnStateGrain>(member).Read());
         Part[] parts =
         [
             .. MyDataQueries.Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation))),
+            new("hours", "学时", credited.ToAsyncEnumerable),
             new("looks", "谁查看过", looks.ToAsyncEnumerable),
             new("own", "各设备共用", own.ToAsyncEnumerable),
         ];
@@ -97,6 +100,13 @@ public sealed class MyDataFile(
         }
     }
 
+    private static object?[][] Rows(long number, YearHours year) =>
+    [
+        .. year.Figures.SelectMany(static it => it.Events).OrderBy(static it => it.At).Select(it => new object?[] { number, it.Kind, it.Title, it.At.ToUnixTimeMilliseconds(), it.Hours }),
+        .. year.Figures.Where(static it => it.Adjustment != 0).Select(it => new object?[] { number, it.Kind, "更正", null, it.Adjustment }),
+        [number, "Total", "全年合计", null, year.Hours],
+    ];
+
     // What the member's devices share stands in no table that a part could read.
     private static object?[][] Rows(OwnState own) =>
     [
@@ -121,6 +131,9 @@ public sealed class MyDataFile(
                     writer.WriteString(names[column], Moment(number));
                     break;
                 case long number:
+                    writer.WriteNumber(names[column], number);
+                    break;
+                case double number:
                     writer.WriteNumber(names[column], number);
                     break;
                 case var text:

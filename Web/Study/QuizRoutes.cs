@@ -14,9 +14,14 @@ public sealed class QuizRoutes : IRoutes
     {
         api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, Acting by, Quiz quiz, CancellationToken cancellation) =>
             Shown(await quiz.Open(by, asked, cancellation)));
+        api.MapGet("/study/quiz/mistakes", async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
+            new QuizMistakes(await quiz.Mistakes(by, cancellation)));
         api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, Acting by, Quiz quiz, CancellationToken cancellation) =>
             Shown(await quiz.Answer(by, asked, cancellation)));
     }
 
     private static Answer<QuizView> Shown((Refusal? Refusal, QuizView? View) answered) => answered.View is { } view ? view : answered.Refusal!;
 }
+
+/// <summary>The member's own mistakes, the next to come back first.</summary>
+public sealed record QuizMistakes(QuizMistake[] Items);

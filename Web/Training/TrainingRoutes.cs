@@ -62,6 +62,7 @@ public sealed class TrainingRoutes : IRoutes
             await classes.Desk(by, id) is { } desk ? await Audited(desk, looks, by, desk.Node) : Rulebook.NotFound);
         api.MapGet("/training/classes/{id}/code", async (string id, Acting by, CheckIns checkIns) => Found(await checkIns.Hall(by, id)));
         api.MapPost("/training/classes/{id}", async (string id, SaveClass asked, Acting by, Classes classes) => Answers.Done(await classes.Save(by, id, asked))).WithMetadata(PlanSize);
+        api.MapPost("/training/classes/{id}/show-key", async (string id, TrainingRequest asked, Acting by, Classes classes) => Answers.Done(await classes.ShowKey(by, id, asked)));
         api.MapPost("/training/classes/{id}/open", async (string id, TrainingRequest asked, Acting by, Classes classes) => Answers.Done(await classes.Open(by, id, asked)));
         api.MapPost("/training/classes/{id}/cancel", async (string id, CancelClass asked, Acting by, Classes classes) => Answers.Done(await classes.Cancel(by, id, asked)));
         api.MapPost("/training/classes/{id}/places", async (string id, SetClassPlaces asked, Acting by, Enrolments enrolments) => Answers.Done(await enrolments.SetPlaces(by, id, asked)));

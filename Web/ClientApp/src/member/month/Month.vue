@@ -7,6 +7,7 @@ import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
+import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -14,6 +15,7 @@ import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { talkPath } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
+import MistakesCard from './MistakesCard.vue'
 import { monthsBack } from './months'
 
 /** What is filed about the member each month. A figure opens to what stands behind it, and can be disputed with one tap. */
@@ -96,10 +98,11 @@ const state = computed(() => {
             <option v-for="it in months" :key="it" :value="it">{{ yearMonth(it) }}</option>
           </select>
         </label>
+        <RefusalNote :refusal="refusal" />
         <p v-if="!line.figures.length" class="quiet">{{ t('month.none') }}</p>
         <template v-else>
           <p class="small quiet" data-testid="month-state">{{ state }}</p>
-          <ul class="list">
+          <ul class="list figure-list">
             <li v-for="it in line.figures" :key="it.figure">
               <button
                 type="button"
@@ -111,6 +114,7 @@ const state = computed(() => {
                 <span>{{ t(`month.figures.${it.figure}`) }}</span>
                 <b v-if="it.count !== undefined" class="figure">{{ it.count }}</b>
                 <span v-else class="tag ochre">{{ t('month.checking') }}</span>
+                <Icon name="chevron" />
               </button>
               <div v-if="shown === it.figure" class="behind stack">
                 <p v-if="it.figure === 'columns' || it.figure === 'items'" class="small quiet">
@@ -159,6 +163,7 @@ const state = computed(() => {
       </section>
       <MyTraining v-if="line" />
       <LessonsCard v-if="line" own />
+      <MistakesCard v-if="line" />
     </div>
     <div v-if="line?.figures.length" class="stack">
       <section class="card stack">
@@ -191,10 +196,18 @@ const state = computed(() => {
 </template>
 
 <style scoped>
+.figure-list > li {
+  padding: 0;
+}
+.figure-row > :first-child {
+  flex: 1;
+}
+.figure-row[aria-expanded='true'] > svg {
+  transform: rotate(90deg);
+}
 .figure-row {
   display: flex;
-  justify-content: space-between;
-  align-items: baseline;
+  align-items: center;
   gap: 12px;
   width: 100%;
   min-height: 44px;

@@ -31,6 +31,8 @@ export default {
   applied: 'Corrected to {n}',
   refused: 'Not corrected',
   up: 'Ask one level up',
+  mistakes: 'Quiz mistakes',
+  noMistakes: 'Questions you get wrong will appear here. Only you can see them.',
   places: 'Where you took part',
   span: '{from} to {to}',
   later: 'Adjustment in the filing of {month}',

@@ -30,6 +30,8 @@ export default {
   applied: '已更正为 {n}',
   refused: '没有更正',
   up: '请上一级核实',
+  mistakes: '错题',
+  noMistakes: '答错的题会列在这里，只有你自己看得到。',
   places: '在哪里参加',
   span: '{from}至{to}',
   later: '{month}备案中的调整',

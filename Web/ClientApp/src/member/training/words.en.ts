@@ -104,6 +104,8 @@ export default {
     certification: 'Who certifies it, and what it qualifies people for',
   },
   exam: {
+    showKey: 'View and edit the questions',
+    showKeyHint: 'Once you have seen the answers, you can’t take this test yourself.',
     title: 'Exam',
     quiz: 'Quiz',
     rule: 'Questions: {n}. Time: {minutes} min. Pass mark: 60. Answers are saved as you go and handed in when time is up.',

@@ -104,6 +104,8 @@ export default {
     certification: '由谁认定，取得什么资格',
   },
   exam: {
+    showKey: '查看和修改题目',
+    showKeyHint: '看过题目和答案后，你自己就不能再作答。',
     title: '结业考试',
     quiz: '课程测验',
     rule: '共 {n} 题，限时 {minutes} 分钟，60 分及格。答案随点随存，到时自动交卷。',

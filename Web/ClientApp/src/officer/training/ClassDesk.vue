@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onUnmounted, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import ClassFacts from '@/member/training/ClassFacts.vue'
 import Pending from '@/member/training/Pending.vue'
@@ -9,6 +9,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
+import { useNotice } from '@/shared/live/useNotice'
 import ParticipantList from './ParticipantList.vue'
 
 /** One class for its organiser: places, waiting list, the code for the hall, certificates. */
@@ -27,6 +28,18 @@ const isOpen = computed(
 const cancelWord = computed(() =>
   t(`training.desk.${isDraft.value ? 'delete' : data.value?.plan.online ? 'close' : 'cancel'}`),
 )
+
+// A whole hall checks in at once, and every load of the list is audited.
+const RELOAD_MS = 2_000
+let reload: ReturnType<typeof setTimeout> | undefined
+function loadSoon() {
+  reload ??= setTimeout(() => {
+    reload = undefined
+    void load()
+  }, RELOAD_MS)
+}
+useNotice(['class-desk'], loadSoon, () => props.id)
+onUnmounted(() => clearTimeout(reload))
 
 const open = () =>
   busy.value || act((requestId) => post('/api/training/classes/{id}/open', { requestId }, at))
@@ -83,14 +96,14 @@ async function cancel(requestId: string) {
             </button>
           </template>
           <RouterLink
-            v-if="data.questions"
+            v-if="data.editable"
             class="button"
             :to="`/org/classes/edit/${id}`"
             data-testid="class-edit"
             >{{ t('training.desk.edit') }}</RouterLink
           >
           <button
-            v-if="data.questions || (isOpen && data.plan.online)"
+            v-if="data.editable || (isOpen && data.plan.online)"
             type="button"
             class="button soft"
             @click="reason = ''"

@@ -35,7 +35,7 @@ const plan = ref<ClassPlan>({
   hours: 1,
   examMinutes: 30,
 })
-const questions = ref<QuizQuestion[]>([])
+const questions = ref<QuizQuestion[] | undefined>([])
 const schedule = ref<{ starts: string; ends: string }[]>([])
 
 const { data, refusal, load } = useResource(async () => {
@@ -43,7 +43,7 @@ const { data, refusal, load } = useResource(async () => {
   node.value = desk?.node ?? String(query.node ?? node.value)
   if (desk) {
     plan.value = desk.plan
-    questions.value = desk.questions ?? []
+    questions.value = desk.questions
     schedule.value = desk.plan.halfDays.map((it) => ({
       starts: toField(it.startsAt),
       ends: toField(it.endsAt),
@@ -63,6 +63,12 @@ function addHalfDay() {
   })
 }
 
+const showKey = useSubmit(async (requestId) => {
+  const at = { id: props.id! }
+  await post('/api/training/classes/{id}/show-key', { requestId }, at)
+  questions.value = (await get('/api/training/classes/{id}/desk', at)).questions
+})
+
 const save = useSubmit(async (requestId) => {
   const halfDays = schedule.value.map((it) => ({
     startsAt: fromField(it.starts),
@@ -72,7 +78,7 @@ const save = useSubmit(async (requestId) => {
     requestId,
     version: data.value!.version,
     plan: { ...plan.value, halfDays },
-    questions: questions.value,
+    questions: questions.value ?? null,
   }
   if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
   const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
@@ -162,12 +168,26 @@ const save = useSubmit(async (requestId) => {
       <label class="row check"
         ><input v-model="plan.openToHeads" type="checkbox" />{{ t('training.fields.openToHeads') }}</label
       >
+      <div v-if="!questions" class="stack">
+        <button
+          type="button"
+          class="button"
+          :aria-busy="showKey.busy.value"
+          data-testid="show-key"
+          @click="showKey.submit"
+        >
+          {{ t('training.exam.showKey') }}
+        </button>
+        <p class="small quiet">{{ t('training.exam.showKeyHint') }}</p>
+        <RefusalNote :refusal="showKey.refusal.value" />
+      </div>
       <Questions
+        v-else
         v-model="questions"
         :title="t(plan.online ? 'training.exam.quiz' : 'training.exam.title')"
         :most="50"
       />
-      <label v-if="questions.length" class="field"
+      <label v-if="!questions || questions.length" class="field"
         ><span>{{ t('training.fields.examMinutes') }}</span
         ><input v-model.number="plan.examMinutes" class="input" type="number" min="1" max="180" required
       /></label>
