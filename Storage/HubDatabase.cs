@@ -95,6 +95,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
         }
     }
 
+    /// <summary>Runs a write that brings its own connection. If the database has only one writer at a time, it waits for its turn first.</summary>
+    public virtual Task QueueWriteAsync(Func<Task> write) => write();
+
     public abstract ValueTask DisposeAsync();
 
     /// <summary>One plain line for the operator.</summary>

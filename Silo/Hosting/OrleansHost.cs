@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Connections;
 using Orleans.Configuration;
 using Orleans.Dashboard;
 using Orleans.Serialization.Configuration;
+using Orleans.Storage;
 using Silo.Commands;
 using Storage;
 
@@ -82,7 +83,8 @@ internal static class OrleansHost
             }
 
             OrleansDashboard.Add(silo, alone: !cluster.Join);
-            silo.AddAdoNetGrainStorageAsDefault(options =>
+            silo.Services.AddSingleton<IGrainStorage>(services => new QueuedGrainStorage(services.GetRequiredKeyedService<IGrainStorage>(database.Product), database));
+            silo.AddAdoNetGrainStorage(database.Product, options =>
             {
                 options.Invariant = database.Product == "sqlite" ? Sqlite : Postgres;
                 options.ConnectionString = database.ConnectionString;

@@ -85,6 +85,12 @@ internal sealed class SqliteDatabase : HubDatabase
         _reading.Dispose();
     }
 
+    public override async Task QueueWriteAsync(Func<Task> write)
+    {
+        using var turn = await WriteAsync(CancellationToken.None);
+        await write();
+    }
+
     internal override async ValueTask<Lease> ReadAsync(CancellationToken cancellation)
     {
         await _reading.WaitAsync(cancellation);

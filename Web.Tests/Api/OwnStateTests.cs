@@ -34,6 +34,23 @@ public sealed class OwnStateTests(TalkativeHub hub) : IClassFixture<TalkativeHub
     }
 
     [Fact]
+    public async Task Grain_state_waits_for_the_one_writer_without_holding_a_thread()
+    {
+        var (storage, id) = (hub.Services.GetRequiredService<Orleans.Storage.IGrainStorage>(), Orleans.Runtime.GrainId.Create("test", "m-queued"));
+        Task written;
+        using (var lease = await hub.Services.GetRequiredService<HubDatabase>().WriteAsync(default))
+        {
+            await using var busy = await lease.Connection.BeginTransactionAsync();
+            written = storage.WriteStateAsync("own", id, new Orleans.GrainState<List<int>>([7]));
+        }
+
+        await written;
+        var read = new Orleans.GrainState<List<int>>([]);
+        await storage.ReadStateAsync("own", id, read);
+        Assert.Equal([7], read.State);
+    }
+
+    [Fact]
     public async Task What_the_devices_share_survives_a_restart_and_is_in_the_members_own_file()
     {
         using var folder = new TemporaryFolder();
