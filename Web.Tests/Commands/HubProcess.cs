@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Silo.Commands;
 
@@ -24,6 +25,10 @@ internal sealed partial class HubProcess : IAsyncDisposable
         _errors = process.StandardError.ReadToEndAsync();
     }
 
+    // Every hub that a test starts inherits this (milliseconds, hexadecimal). It lives for seconds, so optimising its code would not pay off.
+    [ModuleInitializer]
+    internal static void SkipOptimising() => Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", "600000");
+
     public int Id => _process.Id;
 
     public static HubProcess Start(params string[] arguments) => Start(new Dictionary<string, string>(), arguments);
@@ -37,8 +42,6 @@ internal sealed partial class HubProcess : IAsyncDisposable
     {
         var start = new ProcessStartInfo(program[0], [.. program[1..], .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment.Remove("HUB_DATABASE");
-        // Milliseconds, hexadecimal: a hub that lives for seconds does not repay a second round of compiling.
-        start.Environment["DOTNET_TC_CallCountingDelayMs"] = "600000";
         foreach (var (name, value) in settings)
         {
             start.Environment[name] = value;

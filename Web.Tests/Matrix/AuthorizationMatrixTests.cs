@@ -13,6 +13,8 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
 {
     private static readonly AuthorizationMatrix Table = AuthorizationMatrix.Load();
 
+    private static readonly Dictionary<Person, HubCaller> Callers = [];
+
     /// <summary>For all rows that only read.</summary>
     private static Scene? _reading;
 
@@ -65,10 +67,33 @@ public sealed class AuthorizationMatrixTests(HubServer hub) : IClassFixture<HubS
 
     private async Task<string> TryAsync(string row, Scene scene, Person? person)
     {
-        using var caller = person is null ? hub.Anonymous() : await hub.CallAsync(person);
+        if (person is null)
+        {
+            using var stranger = hub.Anonymous();
+            return await TryAsync(row, scene, null, stranger);
+        }
+
+        // Each person keeps one connection and session for all rows, until a row ends that session.
+        if (Callers.TryGetValue(person, out var known) && known.Token is not null && await TryAsync(row, scene, person, known) is var outcome && !outcome.StartsWith("401", StringComparison.Ordinal))
+        {
+            return outcome;
+        }
+
+        known?.Dispose();
+        return await TryAsync(row, scene, person, Callers[person] = await hub.CallAsync(person));
+    }
+
+    private async Task<string> TryAsync(string row, Scene scene, Person? person, HubCaller caller)
+    {
         if (row.Contains(' ', StringComparison.Ordinal) && row != "ANY /hub")
         {
             var reply = await caller.SendAsync(Rehearsals.Request(row, scene, person, caller.Token));
+            if (reply.Cookie is not null)
+            {
+                // The row has replaced the session, perhaps with somebody else's.
+                caller.Token = null;
+            }
+
             AssertNoForeignNumber(row, person, reply.Text);
             return $"{(int)reply.Status}";
         }

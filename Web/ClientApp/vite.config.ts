@@ -64,6 +64,8 @@ export default defineConfig({
     outDir: '../wwwroot',
     emptyOutDir: true,
     manifest: true,
+    // scripts/compress.mjs reports what matters.
+    reportCompressedSize: false,
     // A font or picture inside a style sheet would need a wider policy than 'self'.
     assetsInlineLimit: 0,
     rolldownOptions: {
