@@ -161,6 +161,21 @@ public sealed class AccountService(HubDatabase database) : IFeature
         return running;
     }
 
+    /// <summary>Those of these sessions that are no longer open. Thousands are checked every few seconds and nearly all are open, so they are counted first.</summary>
+    public async Task<HashSet<string>> Ended(IEnumerable<string> sessions, DateTimeOffset now)
+    {
+        var ended = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var ids in sessions.Distinct().Chunk(Chunk))
+        {
+            if (await database.First<long>($"select count(*) from session where id in {ids} and expires_at > {now}") < ids.Length)
+            {
+                ended.UnionWith(ids.Except((await Running(ids, now)).Keys));
+            }
+        }
+
+        return ended;
+    }
+
     /// <summary>Notes that these sessions are in use, in one write; each at most once a minute.</summary>
     public Task Touch(string[] sessions, DateTimeOffset now) =>
         database.Execute($"update session set seen_at = {now} where id in {sessions} and seen_at < {now - TouchEvery}");

@@ -39,13 +39,11 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// than the member. Null where there is none.
     /// </summary>
     public Task<Desk?> Desk(string member, DateTimeOffset now, CancellationToken cancellation = default) => database.First<Desk>($"""
-        select d.id as node, d.name as node_name
-        from member m
-        join node own on own.id = m.node
-        join node d on d.dissolved_at is null and substr(own.path, 1, length(d.path)) = d.path
-        where m.id = {member} and exists (
+        with recursive line (id) as (select node from member where id = {member} union all select n.parent from line join node n on n.id = line.id)
+        select d.id as node, d.name as node_name from node d
+        where d.id in (select id from line) and d.dissolved_at is null and exists (
             select 1 from office o
-            where o.node = d.id and o.member <> m.id and o.role in {Roles} and o.since <= {now} and (o.until is null or o.until > {now}))
+            where o.node = d.id and o.member <> {member} and o.role in {Roles} and o.since <= {now} and (o.until is null or o.until > {now}))
         order by length(d.path) desc limit 1
         """, cancellation);
 

@@ -32,15 +32,20 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
     public async Task<IReadOnlyDictionary<string, Actor>> Actors(IReadOnlyCollection<string> members, CancellationToken cancellation)
     {
         var (ids, now) = (members.ToArray(), time.GetUtcNow());
+        // Nearly every request comes through here, and most members have neither an office nor a second membership.
+        var which = ids is [var id] ? (Sql)$"m.id = {id}" : (Sql)$"m.id in {ids}";
         var rows = await database.Query<ActorRow>($"""
-            select m.id, m.name, m.category, m.relation, m.node, n.path from member m join node n on n.id = m.node where m.id in {ids}
+            select m.id, m.name, m.category, m.relation, m.node, n.path,
+                case when exists (select 1 from office o where o.member = m.id) then 1 else 0 end as has_offices,
+                case when exists (select 1 from membership s where s.member = m.id and s.kind <> 'Home' and s.until is null) then 1 else 0 end as has_memberships
+            from member m join node n on n.id = m.node where {which}
             """, cancellation);
-        var offices = (await database.Query<OfficeRow>($"""
+        var offices = (!rows.Any(static row => row.HasOffices) ? [] : await database.Query<OfficeRow>($"""
             select o.member, o.role, o.node, n.path, o.until from office o join node n on n.id = o.node
             where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now}) and n.dissolved_at is null
             order by n.path, o.role
             """, cancellation)).ToLookup(static o => o.Member, StringComparer.Ordinal);
-        var memberships = (await database.Query<MembershipRow>($"""
+        var memberships = (!rows.Any(static row => row.HasMemberships) ? [] : await database.Query<MembershipRow>($"""
             select s.member, s.kind, s.node, n.path,
                 case when v.state = 'Active' and v.member_summons = 1 then 1 else 0 end as may_summon,
                 case when v.state = 'Suspended' then 1 else 0 end as suspended,
@@ -74,7 +79,7 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
         database.First<NodeRow>($"select id, parent, kind, name, path from node where id = {node} and dissolved_at is null", cancellation);
 
     [method: ExplicitConstructor]
-    private sealed record ActorRow(string Id, string Name, Category Category, Relation Relation, string Node, string Path);
+    private sealed record ActorRow(string Id, string Name, Category Category, Relation Relation, string Node, string Path, bool HasOffices, bool HasMemberships);
 
     [method: ExplicitConstructor]
     private sealed record OfficeRow(string Member, Role Role, string Node, string Path, DateTimeOffset? Until)

@@ -116,7 +116,7 @@ public sealed class Quiz(
         string[] again = [.. mistakes.Where(it => readable.ContainsKey(it.Item)).Select(static it => it.Id)];
         var recent = await readers.Recent(by, cancellation);
         var others = (await database.Query<(string Id, string Item, bool Seen)>($"""
-            select q.id, q.item, case when exists (select 1 from quiz_answer a where a.member = {by.Member} and a.question = q.id and a.choice is not null) then 1 else 0 end as seen
+            select q.id, q.item, case when q.id in (select a.question from quiz_answer a where a.member = {by.Member} and a.choice is not null) then 1 else 0 end as seen
             from quiz_question q
             where q.item in {recent} and not (q.id in {asked}) and not exists (select 1 from quiz_mistake m where m.member = {by.Member} and m.question = q.id)
             order by q.id

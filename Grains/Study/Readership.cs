@@ -232,7 +232,7 @@ public sealed class Readership(
     internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(Actor actor, string[] ids, CancellationToken cancellation)
     {
         var may = await Door(actor);
-        var places = ids.Length == 0 ? [] : await database.Query<Placed>($"{Shelves.Select} where i.id in {ids} and i.withdrawn_at is null", cancellation);
+        var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(static item => item is { WithdrawnAt: null } ? item.Places : []);
         return places.GroupBy(static place => place.Id)
             .Where(item => item.Any(may) || StudyRules.AskOversee(actor, item.First().Path) is null)
             .ToDictionary(static item => item.Key, static item => item.ToArray());

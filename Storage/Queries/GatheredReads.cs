@@ -21,6 +21,9 @@ public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IRea
     private Dictionary<string, TaskCompletionSource<T?>> _waiting = new(StringComparer.Ordinal);
     private bool _running;
 
+    /// <summary>How long a question may wait for company. Keep it short where a person is waiting for the answer.</summary>
+    public TimeSpan Patience { get; init; } = WaitMost;
+
     /// <summary>The value of a key; null where there is none. Giving up does not end the read.</summary>
     public Task<T?> OfAsync(string key, CancellationToken cancellation = default)
     {
@@ -57,7 +60,7 @@ public sealed class GatheredReads<T>(Func<IReadOnlyCollection<string>, Task<IRea
     private async Task GatherAsync()
     {
         var (started, seen, waiting) = (_time.GetTimestamp(), -1, 0);
-        while (waiting > seen && waiting < KeysMost && _time.GetElapsedTime(started) < WaitMost)
+        while (waiting > seen && waiting < KeysMost && _time.GetElapsedTime(started) < Patience)
         {
             seen = waiting;
             await Task.Delay(Pause, _time);

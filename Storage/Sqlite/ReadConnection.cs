@@ -34,7 +34,14 @@ internal sealed partial class ReadConnection(string settings) : SqliteConnection
         command.Transaction = query.Transaction;
         command.Parameters.Clear();
         command.Parameters.AddRange(query.Parameters.Cast<SqliteParameter>());
-        return _reader = command.ExecuteReader(behavior);
+        _reader = command.ExecuteReader(behavior);
+        if (!_reader.HasRows && behavior.HasFlag(CommandBehavior.SequentialAccess))
+        {
+            // Most lists of a member are empty. Skipping the result saves Dapper from inspecting and mapping its columns.
+            _reader.NextResult();
+        }
+
+        return _reader;
     }
 
     // SQLite plans a statement again on every run if its limit is a bare parameter, but not if it is an expression.

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
+using System.Text.Json;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -43,8 +44,10 @@ public sealed class Answer<T> : IResult, IAnswer, IEndpointMetadataProvider
             return Refused.ExecuteAsync(httpContext);
         }
 
-        httpContext.Response.StatusCode = _status;
-        return httpContext.Response.WriteAsJsonAsync(_value, ApiJson.Options, httpContext.RequestAborted);
+        // With its length known, an answer leaves in one packet instead of in chunks.
+        var (response, json) = (httpContext.Response, JsonSerializer.SerializeToUtf8Bytes(_value, ApiJson.Options));
+        (response.StatusCode, response.ContentType, response.ContentLength) = (_status, "application/json; charset=utf-8", json.Length);
+        return response.Body.WriteAsync(json).AsTask();
     }
 }
 

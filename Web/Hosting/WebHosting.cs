@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.AspNetCore.ResponseCompression;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Configuration;
@@ -51,6 +52,7 @@ public static class WebHosting
         services.AddHubLive(live => live.Node = settings.Node);
         services.AddQuietLogs();
         services.AddSingleton<Throttle>();
+        services.AddSingleton<IResponseCompressionProvider, Compression>();
         services.AddResponseCompression(static options => (options.EnableForHttps, options.MimeTypes) = (true, Compressed));
         services.Configure<RouteHandlerOptions>(static options => options.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(static options => ApiJson.Configure(options.SerializerOptions));

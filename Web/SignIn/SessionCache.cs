@@ -43,6 +43,15 @@ public sealed class SessionCache(AccountService accounts, TimeProvider clock, We
         return held.Row.ExpiresAt > now ? held.Row : null;
     }
 
+    /// <summary>The database had this session open at that moment, so it is trusted from then on. A forgotten session stays forgotten.</summary>
+    public void Confirm(string session, DateTimeOffset at)
+    {
+        if (_sessions.TryGetValue(session, out var held) && held.At < at)
+        {
+            _sessions.TryUpdate(session, (held.Row, at), held);
+        }
+    }
+
     /// <summary>Forgets sessions: they ended or changed. Called for every revocation announced to this node.</summary>
     public void Forget(IEnumerable<string> sessions)
     {

@@ -1,8 +1,10 @@
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
+using Web.Live.Connections;
 using Web.SignIn;
 
 namespace Web.Study;
@@ -12,10 +14,10 @@ public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, Acting by, Quiz quiz, CancellationToken cancellation) =>
-            Shown(await quiz.Open(by, asked, cancellation)));
-        api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, Acting by, Quiz quiz, CancellationToken cancellation) =>
-            Shown(await quiz.Answer(by, asked, cancellation)));
+        api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, HttpContext context, ActorReader actors, Quiz quiz, CancellationToken cancellation) =>
+            await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Open(by, asked, cancellation)));
+        api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, HttpContext context, ActorReader actors, Quiz quiz, CancellationToken cancellation) =>
+            await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Answer(by, asked, cancellation)));
     }
 
     private static Answer<QuizView> Shown((Refusal? Refusal, QuizView? View) answered) => answered.View is { } view ? view : answered.Refusal!;

@@ -14,11 +14,12 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
 {
     private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
     private readonly GatheredReads<Actor> _reads = new(members => store.Actors(members, CancellationToken.None));
+    private readonly GatheredReads<Actor> _taps = new(members => store.Actors(members, CancellationToken.None)) { Patience = TimeSpan.FromMilliseconds(5) };
 
     /// <summary>The standing of the connection's member, read anew where it is too old.</summary>
     public async ValueTask<Actor> Of(LiveConnection connection)
     {
-        if (await Of(connection.Member) is { } actor)
+        if (await Of(connection.Member, _taps) is { } actor)
         {
             connection.Actor = actor;
         }
@@ -27,7 +28,9 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
     }
 
     /// <summary>The member's standing; null where there is no such member any more.</summary>
-    public async ValueTask<Actor?> Of(string member)
+    public ValueTask<Actor?> Of(string member) => Of(member, _reads);
+
+    private async ValueTask<Actor?> Of(string member, GatheredReads<Actor> reads)
     {
         var now = time.Milliseconds();
         if (_held.TryGetValue(member, out var held) && now - held.At < (long)options.ActorTrust.TotalMilliseconds
@@ -36,7 +39,7 @@ public sealed class ActorReader(IOrganisationStore store, LiveOptions options, T
             return known;
         }
 
-        var read = new Held(now, _reads.OfAsync(member));
+        var read = new Held(now, reads.OfAsync(member));
         _held[member] = read;
         try
         {

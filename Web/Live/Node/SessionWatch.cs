@@ -45,10 +45,18 @@ public sealed partial class SessionWatch(
 
         try
         {
-            var running = await accounts.Running(held.Select(static c => c.Session).Distinct(StringComparer.Ordinal), time.GetUtcNow());
-            foreach (var connection in held.Where(c => !running.ContainsKey(c.Session)))
+            var at = time.GetUtcNow();
+            var ended = await accounts.Ended(held.Select(static c => c.Session), at);
+            foreach (var connection in held)
             {
-                connections.Farewell(connection, ByeCode.SignedOut);
+                if (ended.Contains(connection.Session))
+                {
+                    connections.Farewell(connection, ByeCode.SignedOut);
+                }
+                else
+                {
+                    sessions.Confirm(connection.Session, at);
+                }
             }
         }
         catch (Exception fault)

@@ -1,7 +1,7 @@
 import { computed } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
-import { useNotice } from '@/shared/live/useNotice'
+import { useLiveRead } from '@/shared/live/useNotice'
 import { useSession } from '@/shared/stores/session'
 import { figuresOf, type Figures } from './useFigures'
 
@@ -16,8 +16,7 @@ export function useDues() {
   const member = useSession().me?.member
   if (!kept || kept.member !== member) kept = { member, dues: figuresOf(() => get('/api/me/dues')) }
   const { dues } = kept
-  void dues.load()
-  useNotice(['dues'], dues.load)
+  useLiveRead(['dues'], dues.load)
 
   const current = computed(() => dues.data?.months.find((it) => it.month === dues.data!.month))
   const bill = computed(() => dues.data && billNow(dues.data))

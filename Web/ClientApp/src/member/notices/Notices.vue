@@ -5,7 +5,7 @@ import { readNotices, type NoticeLine } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { talkPath } from '@/shared/live/ids'
-import { useNotice } from '@/shared/live/useNotice'
+import { useLiveRead } from '@/shared/live/useNotice'
 
 /** What happened while the member was away: terms that ended, hidden messages, a new sign-in code, answers and mentions. */
 defineProps<{
@@ -57,10 +57,9 @@ async function tell() {
   await Promise.all([...seen].map(([place, at]) => tellRead(place, at)))
 }
 const look = () => void tell().catch(() => undefined)
-onMounted(load)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-useNotice(['me', 'moderation', 'answered', 'lesson', 'suggestion', 'training'], () => void load())
+useLiveRead(['me', 'moderation', 'answered', 'lesson', 'suggestion', 'training'], () => void load())
 
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')

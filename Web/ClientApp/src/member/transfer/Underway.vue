@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, onMounted, shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
 import { readOwnTransfers, type OwnTransfers } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
-import { useNotice } from '@/shared/live/useNotice'
+import { useLiveRead } from '@/shared/live/useNotice'
 import ConcernRow from '@/member/now/ConcernRow.vue'
 import { isClosed } from './stages'
 
@@ -17,8 +17,7 @@ async function load() {
   if (read?.transfers.length) await useWords(['transfer'])
   own.value = read
 }
-onMounted(load)
-useNotice(['transfer'], load)
+useLiveRead(['transfer'], load)
 </script>
 
 <template>

@@ -11,3 +11,15 @@ export function useNotice(kinds: readonly string[], read: () => void, id?: () =>
   )
   onUnmounted(live.connection.onUp(read))
 }
+
+const SOCKET_WAIT_MS = 2_000
+
+/** Like `useNotice`, and does the first read too: once, when the socket is open, or without the socket if that takes long. */
+export function useLiveRead(kinds: readonly string[], read: () => void): void {
+  const timer = setTimeout(read, SOCKET_WAIT_MS)
+  onUnmounted(() => clearTimeout(timer))
+  useNotice(kinds, () => {
+    clearTimeout(timer)
+    read()
+  })
+}
