@@ -10,11 +10,11 @@ internal sealed record PageFigures(int Opened, int P50Ms, int P95Ms, double MaxK
 
 /// <summary>
 /// The timetable of the break, in shares of its length. Nobody waits for anybody else, so a slow hub does not slow the load.
-/// In ten minutes, 10,730 members arrive within five and a half, and over 4,000 read at once.
+/// With 10,730 members and ten minutes, over 7,000 arrive in the first five minutes and over 4,000 read at once.
 /// </summary>
 internal sealed class Lunch(string url, TimeSpan length, CancellationToken cancellation) : IDisposable
 {
-    private const double Arriving = 0.55, Reading = 0.21, Tap = 0.005, Summons = 0.82, Joining = 0.1;
+    private const double Arriving = 0.75, Reading = 0.3, Tap = 0.005, Summons = 0.82, Joining = 0.1;
     /// <summary>One member in so many speaks in the gathering: some ten messages a second.</summary>
     private const int SpeakerEvery = 20;
 
@@ -28,7 +28,10 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
     public string Url => url;
     public CancellationToken Cancellation => cancellation;
     /// <summary>Phones share their HTTP connections, as they do behind a proxy. Each has a WebSocket of its own.</summary>
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseCookies = false, MaxConnectionsPerServer = 1_000 }) { BaseAddress = new Uri(url) };
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseCookies = false, MaxConnectionsPerServer = 1_000, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5) })
+    {
+        BaseAddress = new Uri(url),
+    };
     public Tally Room { get; } = new() { From = 0 };
     public int MostReaders { get; private set; }
     public int Failed => _failed.Count;
@@ -40,17 +43,18 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
         {
             await AtAsync(length * Arriving * turn);
             await phone.OpenAsync();
-            await Task.Delay(length * Tap, cancellation);
+            var seen = phone.SeeSummonsAsync(summoned);
+            await phone.ChatAsync(length * Tap);
+            await phone.AnswerQuizAsync(length * Tap);
             await phone.OpenItemAsync();
             CountReader(1);
-            await phone.ReadAsync(length * Reading);
+            // Latecomers read until they join.
+            var joins = length * (Summons + Tap + (Joining * turn));
+            await phone.ReadAsync(new[] { length * Reading, joins - _clock.Elapsed }.Min());
             CountReader(-1);
             await phone.ReflectAsync();
-            await phone.AnswerQuizAsync(length * Tap);
-            await phone.ChatAsync(length * Tap);
             var gathering = await summoned;
-            var seen = phone.SeeSummonsAsync(gathering);
-            await AtAsync(length * (Summons + Tap + (Joining * turn)));
+            await AtAsync(joins);
             await phone.JoinAsync(gathering);
             await seen;
             if (phone.Nth % SpeakerEvery == 0)
@@ -69,6 +73,18 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
             return await summon();
         }
     }
+
+    /// <summary>A few people use the hub in the morning, so that its code is compiled by noon.</summary>
+    public Task WarmUpAsync(Phone[] phones) => EachAsync(phones, async (phone, turn) =>
+    {
+        using var _ = phone;
+        await AtAsync(length * turn);
+        await phone.OpenAsync();
+        await phone.ChatAsync(TimeSpan.Zero);
+        await phone.AnswerQuizAsync(TimeSpan.Zero);
+        await phone.OpenItemAsync();
+        await phone.ReflectAsync();
+    });
 
     /// <summary>Waits until the hub has had its minute to store the last reader's time.</summary>
     public Task ReadingStoredAsync() => AtAsync(_lastRead + ReadingBeats.ReportEvery + TimeSpan.FromSeconds(5));
@@ -96,7 +112,7 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
     {
         try
         {
-            await act(phone, (double)phone.Nth / phones.Length);
+            await act(phone, (double)(phone.Nth - phones[0].Nth) / phones.Length);
         }
         catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {

@@ -25,19 +25,18 @@ internal static class NoonCommand
     public static Command Create()
     {
         var members = Shared.Number("--members", Everyone, $"members who take part, at most {Everyone}");
-        var minutes = Shared.Number("--minutes", 10, "length of the break; measuring the heartbeats takes up to 3 minutes more");
+        var minutes = Shared.Number("--minutes", 10, "length of the break; warming up and measuring the heartbeats take 3 minutes more");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("noon", "play a lunch break") { members, minutes, json, hub };
-        command.Validators.Add(parsed =>
-        {
-            if (parsed.GetValue(members) is < 1 or > Everyone || parsed.GetValue(minutes) < 1)
-            {
-                parsed.AddError($"--members must be between 1 and {Everyone}, and --minutes at least 1.");
-            }
-        });
         command.SetAction((parsed, cancellation) => Pinning.RunAsync(
             async stop =>
             {
+                if (parsed.GetValue(members) is < 1 or > Everyone || parsed.GetValue(minutes) < 1)
+                {
+                    AnsiConsole.WriteLine($"--members must be between 1 and {Everyone}, and --minutes at least 1.");
+                    return 2;
+                }
+
                 var folder = Directory.CreateTempSubdirectory("hub-noon-").FullName;
                 try
                 {
@@ -71,6 +70,12 @@ internal static class NoonCommand
         await using var hub = await ServerProcess.StartAsync(
             dll, ["run", "--port", "0", "--data", folder], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
 
+        using (var morning = new Lunch(hub.Url, TimeSpan.FromSeconds(30), cancellation))
+        {
+            var activists = await database.Query<string>($"select id from member where category = 'Activist'", cancellation);
+            await morning.WarmUpAsync([.. (await Provision.SignInAsync(database, activists)).Select((token, nth) => new Phone(morning, activists[nth], token, nth))]);
+        }
+
         using var lunch = new Lunch(hub.Url, TimeSpan.FromMinutes(minutes), cancellation);
         var phones = people.Select((member, nth) => new Phone(lunch, member, tokens[nth], nth)).ToArray();
         AnsiConsole.WriteLine($"{phones.Length} members at lunch for {minutes} min");
@@ -85,7 +90,7 @@ internal static class NoonCommand
         }
 
         var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
-        var reading = await CpuAsync(hub, () => lunch.ReadOneMinuteAsync(phones[..Math.Max(1, phones.Length * Readers / Everyone)]));
+        var reading = await CpuAsync(hub, () => lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..]));
         var beats = Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes;
         Array.ForEach(phones, static phone => phone.Dispose());
         var pages = lunch.Pages();

@@ -12,8 +12,10 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(15);
 
     /// <summary>What 今天 loads once the app knows who is signed in. A browser test compares this list with the client's.</summary>
-    internal static readonly string[] Today = ["study", "chats", "now", "me/own", "me/notices", "consultations", "censuses", "transfers", "me/dues"];
+    internal static readonly string[] Today = ["study", "chats", "now", "censuses", "me/own", "me/notices", "consultations", "transfers", "me/dues"];
 
+    /// <summary>How many of <see cref="Today"/> do not wait for the socket.</summary>
+    private const int BeforeSocket = 4;
     private const int ReflectsEvery = 10;
     private static readonly Tally Unmeasured = new();
 
@@ -32,14 +34,16 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     public Task OpenAsync() => PageAsync("today", async () =>
     {
         await CallAsync("me");
-        var cards = Task.WhenAll(Today.Select(path => CallAsync(path)));
-        await _live.ConnectAsync(lunch.Url, token, lunch.Cancellation);
+        var connecting = _live.ConnectAsync(lunch.Url, token, lunch.Cancellation);
+        var cards = Today[..BeforeSocket].ToDictionary(static path => path, path => CallAsync(path));
+        await connecting;
         await InvokeAsync("Hello", new { locale = "zh" });
-        var pick = (await cards)[0].GetProperty("pick");
+        // If 今天 was there before the socket, the client reads it again, because it may have missed a change.
+        var later = Today[BeforeSocket..].Concat(cards.Where(static it => it is { Key: "now" or "study", Value.IsCompleted: true }).Select(static it => it.Key));
+        await Task.WhenAll(later.Select(path => CallAsync(path)).Concat(cards.Values));
+        var pick = (await cards["study"]).GetProperty("pick");
         (_item, _version) = (pick.GetProperty("id").GetString()!, pick.GetProperty("version").GetInt64());
-        _chat = (await cards)[1].GetProperty("chats")[0].GetProperty("id").GetString()!;
-        // The client reads again what may have changed before its socket was open.
-        await Task.WhenAll(CallAsync("me/own"), CallAsync("transfers"), CallAsync("me/notices"));
+        _chat = (await cards["chats"]).GetProperty("chats")[0].GetProperty("id").GetString()!;
     });
 
     public Task OpenItemAsync() => PageAsync("item", async () =>
@@ -98,8 +102,9 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     }
 
     /// <summary>An open page reports within eight seconds that it has shown the summons, so that the phone does not ring.</summary>
-    public async Task SeeSummonsAsync(string gathering)
+    public async Task SeeSummonsAsync(Task<string> summoned)
     {
+        var gathering = await summoned;
         await Task.Delay(Random.Shared.Next(1_000, 8_000), lunch.Cancellation);
         await CallAsync("me/inbox/read", new { place = gathering });
     }

@@ -43,6 +43,20 @@ public sealed class NetworkTests(DemoHub hub)
     }
 
     [Fact]
+    public async Task Today_makes_the_calls_that_the_lunch_break_plays()
+    {
+        await using var phone = await hub.VisitAsync("noon", phone: true);
+        await phone.ReturnAsync(hub.SignIns[1]);
+        string[] played = ["/api/me", .. Bench.Noon.Phone.Today.Select(static path => $"/api/{path}")];
+        var made = new System.Collections.Concurrent.ConcurrentBag<Microsoft.Playwright.IRequest>();
+        phone.Page.Request += (_, request) => made.Add(request);
+        var all = Task.WhenAll(played.Select(path => phone.Page.WaitForResponseAsync(response => new Uri(response.Url).AbsolutePath == path)).ToList());
+        await phone.GoAsync("/");
+        await all;
+        Assert.Empty(made.Where(static it => it is { Method: "GET", ResourceType: "fetch" }).Select(static it => new Uri(it.Url).AbsolutePath).Except(played));
+    }
+
+    [Fact]
     public async Task A_later_visit_loads_at_most_50_KB()
     {
         await using var phone = await hub.VisitAsync("later", phone: true, worker: true);
