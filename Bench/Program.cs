@@ -14,6 +14,7 @@ using Bench.Reconnect;
 using Bench.Scroll;
 using Bench.Search;
 using Bench.Soak;
+using Bench.Study;
 using Bench.Summon;
 using Spectre.Console;
 
@@ -21,7 +22,7 @@ using Spectre.Console;
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 return await new RootCommand("bench: load for the hub")
 {
-    DuesCommand.Create(),
+    DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     MonthCommand.Create(), NoonCommand.Create(), StockServer.Create(),

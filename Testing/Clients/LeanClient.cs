@@ -25,6 +25,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Where it counts; another one may take over between two phases of a run.</summary>
     public Tally Tally { get; set; } = tally;
+    /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
+    public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
     public long Head { get; private set; }
     public long Received { get; private set; }
     public long Duplicates { get; private set; }
@@ -183,6 +185,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     private void Record(ReadOnlySpan<byte> json)
     {
         Tally.Frame();
+        OnFrame?.Invoke(json);
         var reader = new Utf8JsonReader(json);
         var (type, call, ok, number) = (0, 0, true, 0L);
         while (reader.Read())
