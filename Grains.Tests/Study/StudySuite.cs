@@ -88,6 +88,76 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_item_is_taken_over_in_its_released_column_and_shows_on_the_desk()
+    {
+        var id = await _scene.PublishAsync(_scene.Branch, "已发布");
+        Assert.Null((await Study.Save(_scene.Writer(_scene.Branch), id, StudyScene.Text("未审核", StudyColumn.News, revision: 1))).Refusal);
+        Assert.Null(await Study.Take(_scene.Writer(_scene.Village), _scene.Village.Id, new TakeItem(StudyScene.Request(), id)));
+
+        var taken = Assert.Single(await Study.Taken(_scene.Village.Id, StudyRules.MondayOf(new HubCalendar().DateOf(hub.Clock.Now()))));
+        Assert.Equal(("已发布", StudyColumn.Basics), (taken.Title, taken.Column));
+    }
+
+    [Fact]
+    public async Task Picking_or_taking_over_an_emergency_raises_no_second_alarm()
+    {
+        var (feed, writer, other) = (new StudyFeed(hub.Database), _scene.Writer(_scene.Branch), _scene.Writer(_scene.Village));
+        var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("台风"));
+        await feed.Next(hub.Clock.Now());
+        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
+        hub.Clock.Advance(TimeSpan.FromMinutes(2));
+        Assert.True(await AlarmsAsync());
+
+        Assert.Null(await Study.Pick(writer, _scene.Branch.Id, new PickItem(StudyScene.Request(), id, new HubCalendar().DateOf(hub.Clock.Now()))));
+        Assert.False(await AlarmsAsync());
+        Assert.Null(await Study.Take(other, _scene.Village.Id, new TakeItem(StudyScene.Request(), id)));
+        Assert.False(await AlarmsAsync());
+        Assert.Empty((await Readers.Week(other, null)).Urgent);
+
+        async Task<bool> AlarmsAsync() => Assert.Single(await feed.Next(hub.Clock.Now()), it => it.Item.Id == id).IsUrgent;
+    }
+
+    [Fact]
+    public async Task A_follower_from_outside_is_sent_only_open_items()
+    {
+        var (feed, follower) = (new StudyFeed(hub.Database), await _scene.MemberAsync(_scene.Village));
+        await feed.Next(hub.Clock.Now());
+        var open = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("公开") with { Open = true });
+        Assert.Null(await Readers.Choose(follower, new ChooseStudy([], [_scene.Branch.Id])));
+        var closed = await _scene.PublishAsync(_scene.Branch, "内部");
+
+        var news = (await feed.Next(hub.Clock.Now())).ToDictionary(static it => it.Item.Id);
+        Assert.True(await Readers.Follows(follower, news[open]));
+        Assert.False(await Readers.Follows(follower, news[closed]));
+    }
+
+    [Fact]
+    public async Task A_review_that_runs_out_of_officers_goes_one_level_up_or_ends_under_a_lower_policy()
+    {
+        var (editor, node) = (_scene.Editor(_scene.Branch), (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_scene.Branch.Id, default))!);
+        Assert.Null(await Study.Policy(editor, node, new SetReviewers(StudyScene.Request(), 2)));
+        var id = await _scene.PublishAsync(_scene.Branch, "两人审核");
+        Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
+
+        Assert.Null(await Study.Policy(editor, node, new SetReviewers(StudyScene.Request(), 1)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(["两人审核"], await _scene.TitlesAsync(editor));
+    }
+
+    [Fact]
+    public async Task Today_carries_the_members_reminder_and_topics()
+    {
+        var (reader, calendar) = (await _scene.MemberAsync(_scene.Branch), new HubCalendar());
+        Assert.Null((await Readers.Week(reader, null)).RemindAt);
+        Assert.Null(await hub.Services.GetRequiredService<ReadingReminders>().Set(reader.Member, new SetReminder(750)));
+        Assert.Null(await Readers.Choose(reader, new ChooseStudy([StudyTopic.Safety], [])));
+
+        var week = await Readers.Week(reader, null);
+        Assert.Equal(calendar.At(calendar.DateOf(hub.Clock.Now()), new TimeOnly(12, 30)), week.RemindAt);
+        Assert.Equal("安全", Assert.Single(week.Interests!));
+    }
+
+    [Fact]
     public async Task A_node_publishes_at_most_5_items_per_column_and_week_and_emergencies_do_not_count()
     {
         for (var n = 1; n <= 5; n++)

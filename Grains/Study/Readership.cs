@@ -31,8 +31,11 @@ public sealed record StudyBrief(
 /// <param name="Pick">What to read today; absent for another week, or where there is nothing.</param>
 /// <param name="Replies">What others have lately answered to the member, the latest first.</param>
 /// <param name="OnTopic">The ids of the items on the member's topics, which Today shows first.</param>
+/// <param name="Interests">The member's topics as words, to find matching activities.</param>
+/// <param name="RemindAt">Today's reading reminder, if the member has set one.</param>
 public sealed record StudyWeek(
-    DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies, string[] OnTopic);
+    DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies, string[] OnTopic,
+    string[]? Interests = null, DateTimeOffset? RemindAt = null);
 
 /// <summary>A page with one item.</summary>
 /// <param name="Text">Absent where it was withdrawn.</param>
@@ -105,7 +108,8 @@ public sealed class Readership(
         return new StudyWeek(
             first, StudyRules.NumberOf(first), [.. items.Select(brief)], [.. urgent.Select(brief)],
             [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))], pick is null ? null : brief(pick),
-            await Replies(by, reading, now, cancellation), [.. items.Where(own.IsOnTopic).Select(static it => it.Id)]);
+            await Replies(by, reading, now, cancellation), [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
+            own.Interests, own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null);
     }
 
     /// <summary>The item; null where it is not there for this member.</summary>
@@ -146,8 +150,7 @@ public sealed class Readership(
     }
 
     /// <summary>The member's topics as words that names of groups hold.</summary>
-    public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) =>
-        [.. (await Own(by, cancellation)).Topics.Select(static topic => StudyRules.WordOf(topic))];
+    public async Task<string[]> Interests(Actor by, CancellationToken cancellation = default) => (await Own(by, cancellation)).Interests;
 
     public async Task<Refusal?> Choose(Actor by, ChooseStudy asked)
     {
@@ -251,6 +254,9 @@ public sealed class Readership(
         var nodes = (await Of(actor, new OwnStudy([], [], []))).Nodes;
         return news.Places.Any(place => nodes.Contains(place.Place));
     }
+
+    /// <summary>Whether it concerns a member as a follower. Following a node outside one's own line shows only its open items.</summary>
+    public async ValueTask<bool> Follows(Actor actor, StudyNews news) => news.Followers.Contains(actor.Member) && news.Places.Any(await Door(actor));
 
     internal async ValueTask<Reading> Of(Actor actor, OwnStudy own)
     {
@@ -360,13 +366,16 @@ public sealed class Readership(
         var rows = await database.Query<OwnRow>($"""
             select kind, value as item, 0 as version, 0 as now, 0 as place, 0 as at from study_choice where member = {by.Member}
             union all
+            select 'Reminder', '', 0, 0, minute, 0 from reading_reminder where member = {by.Member}
+            union all
             select 'Opened', o.item, o.version, i.version, o.place, o.at from study_opened o join study_item i on i.id = o.item
             where o.member = {by.Member} and i.withdrawn_at is null and (o.at > {clock.GetUtcNow() - Remembered} or i.version > o.version)
             """, cancellation);
         return new OwnStudy(
             [.. rows.Where(static row => row.Kind == "Topic").Select(static row => Enum.Parse<StudyTopic>(row.Item)).Order()],
             [.. rows.Where(static row => row.Kind == "Node").Select(static row => row.Item)],
-            rows.Where(static row => row.Kind == "Opened").ToDictionary(static row => row.Item));
+            rows.Where(static row => row.Kind == "Opened").ToDictionary(static row => row.Item),
+            rows.FirstOrDefault(static row => row.Kind == "Reminder")?.Place);
     }
 }
 
@@ -375,8 +384,10 @@ public sealed class Readership(
 internal sealed record ItemDoor(StudyText Text, bool Officer);
 
 /// <summary>What a member has chosen and opened.</summary>
-internal sealed record OwnStudy(StudyTopic[] Topics, string[] Follows, Dictionary<string, OwnRow> Opened)
+internal sealed record OwnStudy(StudyTopic[] Topics, string[] Follows, Dictionary<string, OwnRow> Opened, int? Reminder = null)
 {
+    public string[] Interests => [.. Topics.Select(StudyRules.WordOf)];
+
     public bool IsOnTopic(Placed item) => Topics.Any(topic => item.Topics.Split(',').Contains(topic.ToString()));
 }
 

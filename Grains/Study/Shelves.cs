@@ -24,7 +24,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     public static readonly TimeSpan Trust = TimeSpan.FromSeconds(1);
     /// <summary>How long an emergency may stand on top.</summary>
     public static readonly TimeSpan UrgentFor = TimeSpan.FromHours(48);
-    /// <summary>Older weeks are asked for seldom, and not held.</summary>
+    /// <summary>Weeks further from today are rarely asked for, and not held.</summary>
     private const int WeeksHeld = 5;
     private const int StoriesMost = 50;
     private const string Stories = "stories";
@@ -43,7 +43,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     /// <summary>What these nodes have published in the week that begins on this Monday, also what is still to appear.</summary>
     internal async Task<IEnumerable<Placed>> Week(IEnumerable<string> nodes, DateOnly monday)
     {
-        var isHeld = calendar.DateOf(clock.GetUtcNow()).DayNumber - monday.DayNumber < 7 * WeeksHeld;
+        var isHeld = Math.Abs(calendar.DateOf(clock.GetUtcNow()).DayNumber - monday.DayNumber) < 7 * WeeksHeld;
         return isHeld ? await Of(nodes, monday.Text()) : (await Task.WhenAll(nodes.Select(node => _reads.OfAsync($"{monday.Text()}|{node}")))).SelectMany(static shelf => shelf?.Items ?? []);
     }
 
@@ -168,7 +168,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private async Task<Today> Read(DateOnly day)
     {
         var since = clock.GetUtcNow() - UrgentFor;
-        var urgent = await database.Query<Placed>($"{Select} where i.urgent_at > {since} and i.withdrawn_at is null order by i.urgent_at desc, i.id");
+        var urgent = await database.Query<Placed>($"{Select} where i.urgent_at > {since} and p.node = i.node and i.withdrawn_at is null order by i.urgent_at desc, i.id");
         var picks = await database.Query<(string Node, string Item)>($"select node, item from study_pick where day = {day}");
         return new Today(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
     }

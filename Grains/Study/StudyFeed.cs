@@ -9,12 +9,18 @@ public sealed record StudyNews(IReadOnlyList<Placed> Places, bool IsGone, IReadO
 {
     public Placed Item => Places.FirstOrDefault(static place => place.Place == place.Node) ?? Places[0];
 
-    public bool IsUrgent => Item is { UrgentAt: not null, Version: 1 };
+    /// <summary>It appeared some time ago, and is in the feed again because it was picked, for example.</summary>
+    public bool IsRepeat { get; init; }
+
+    /// <summary>An emergency raises its alarm once, and only where it was published.</summary>
+    public bool IsUrgent => !IsRepeat && Places.Count == 1 && Item is { UrgentAt: not null, Version: 1 };
 }
 
 /// <summary>Reads, look by look, what has appeared, changed or gone. It asks the database, so nothing is missed that a message could lose.</summary>
 public sealed class StudyFeed(HubDatabase database)
 {
+    /// <summary>An item is dated before its commit, and by another node's clock.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromMinutes(1);
     private long _seen = -1;
     private DateTimeOffset _until;
 
@@ -29,7 +35,7 @@ public sealed class StudyFeed(HubDatabase database)
             """, cancellation);
         IReadOnlyList<StudyNews> news = ids.Count == 0 ? [] : await Read([.. ids], now, cancellation);
         (_seen, _until) = (version, now);
-        return news;
+        return [.. news.Select(it => it with { IsRepeat = until - it.Item.At > Slack })];
     }
 
     private async Task<IReadOnlyList<StudyNews>> Read(string[] ids, DateTimeOffset now, CancellationToken cancellation)

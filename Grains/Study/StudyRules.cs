@@ -67,7 +67,10 @@ public static class StudyRules
     /// <summary>The Monday of a day's week. A week runs from Monday 00:00 to Sunday 24:00.</summary>
     public static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
 
-    /// <summary>The how-manieth Monday of its year it is: the number of the issue.</summary>
+    /// <summary>Refuses a day so close to the calendar's limits that its week cannot be computed.</summary>
+    public static Refusal? AskWeek(DateOnly? day) => day?.Year is < 1970 or > 9998 ? Rulebook.Invalid : null;
+
+    /// <summary>The number of the issue: 1 for the year's first Monday.</summary>
     public static int NumberOf(DateOnly monday) => ((monday.DayOfYear - 1) / 7) + 1;
 
     /// <summary>From when to when a limit counts: a week of a column, a day of news.</summary>

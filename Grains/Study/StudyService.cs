@@ -201,13 +201,15 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     {
         // What may be taken over is what anybody may read; the door to everything else is asked before.
         var item = await Find(asked.Item ?? "");
+        // A correction that is not released yet may name another column.
+        var column = (await shelves.Open(asked.Item ?? ""))?.Places.FirstOrDefault(static it => it.Place == it.Node)?.Column ?? default;
         return StudyRules.AskPublish(by, node) is { } refusal ? refusal
             : item is not { Version: > 0, WithdrawnAt: null } || item.At > now ? Rulebook.NotFound
             : await database.First<long>($"select count(*) from study_place where node = {node} and item = {item.Id}") > 0 ? new Changes()
-            : await Full(node, item.Id, item.Column, now) is { } full ? full
+            : await Full(node, item.Id, column, now) is { } full ? full
             : Seen(Change(item, StudyActions.Take).Must($"""
-                insert into study_place (node, item, col, at) select {node}, id, col, {now} from study_item
-                where id = {item.Id} and withdrawn_at is null and {Room(node, item.Id, item.Column, now)}
+                insert into study_place (node, item, col, at) select {node}, id, {column}, {now} from study_item
+                where id = {item.Id} and withdrawn_at is null and {Room(node, item.Id, column, now)}
                 """), item.Id);
     });
 
@@ -255,6 +257,9 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             """, cancellation);
     }
 
+    /// <summary>What the node took over from others in that week.</summary>
+    public async Task<Placed[]> Taken(string node, DateOnly monday) => [.. (await shelves.Week([node], monday)).Where(it => it.Node != node).OrderBy(static it => it.At)];
+
     public Task<int> Reviewers(string node, NodeKind kind) => Reviewers(node, kind, default);
 
     public Task<IReadOnlyList<StudioRow>> Studios(string node, CancellationToken cancellation = default) =>
@@ -282,12 +287,13 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         }
 
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
-        // It waits right above where nobody but its writer could release it, and where nobody has signed an emergency in time.
+        // It goes one level up if no officer is left to approve it, or if an emergency was not signed in time.
         Sql which = $"""
             ((i.stage = 'Review' and i.withdrawn_at is null and not exists (select 1 from study_writer w where w.item = i.id and w.member = {officer.Member})
                     and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = {officer.Member})
                     and (i.node in {own} or (n.parent in {own} and not exists (
                         select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
+                            and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = o.member)
                             and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member)))))
                 or (i.urgent_at is not null and i.signed_at is null and i.urgent_by <> {officer.Member} and i.withdrawn_at is null
                     and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))))
@@ -355,7 +361,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         return (StudyRules.AskOversee(by, item.Path)
             ?? (item.IsClosed || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing)) ? Rulebook.StudyStage
             : needed > 0 && (wrote > 0 || item.Member == by.Member) ? Rulebook.StudyOwn
-            : did > 0 ? Rulebook.StudyStage
+            : did > 0 && approved < needed ? Rulebook.StudyStage
             : null), approved + 1 >= needed);
     }
 
@@ -437,13 +443,13 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         await database.First<long>($"select case when {Room(node, item, column, at)} then 1 else 0 end") > 0 ? null
         : column == StudyColumn.News ? Rulebook.StudyNewsFull : Rulebook.StudyFull;
 
-    /// <summary>Whether the column has room for the item. Emergencies do not count, nor does what was withdrawn.</summary>
+    /// <summary>Whether the column has room for the item. The node's own emergencies do not count, nor does what was withdrawn.</summary>
     private Sql Room(string node, string item, StudyColumn column, DateTimeOffset at)
     {
         var (from, to) = StudyRules.Span(column, at, calendar);
         Sql room = $"""
             (select count(*) from study_place q join study_item o on o.id = q.item
-                where q.node = {node} and q.col = {column} and q.at >= {from} and q.at < {to} and o.id <> {item} and o.withdrawn_at is null and o.urgent_at is null)
+                where q.node = {node} and q.col = {column} and q.at >= {from} and q.at < {to} and o.id <> {item} and o.withdrawn_at is null and (o.urgent_at is null or o.node <> q.node))
                 < {(column == StudyColumn.News ? StudyRules.NewsMost : StudyRules.ColumnMost)}
             """;
         return room;

@@ -186,6 +186,15 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
             await socket.HearAsync("study") is var news && news.GetProperty("id").GetString() == item ? news.GetProperty("kind").GetString() : await NextAsync(socket);
     }
 
+    [Fact]
+    public async Task A_week_at_the_end_of_the_calendar_is_refused()
+    {
+        using var editor = await hub.CallAsync(Tenant.Officer);
+        Assert.Equal(Rulebook.Invalid, StudyRules.AskWeek(DateOnly.MaxValue));
+        (await editor.GetAsync("/api/study?week=0001-01-01")).Expect(HttpStatusCode.BadRequest);
+        (await editor.GetAsync($"/api/nodes/{Tenant.Branch}/study?week=9999-12-31")).Expect(HttpStatusCode.BadRequest);
+    }
+
     private void GoTo(int days, TimeOnly time)
     {
         var (calendar, now) = (new HubCalendar(), hub.Clock.GetUtcNow());

@@ -52,14 +52,19 @@ public sealed class StudyDeskRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
+        if (StudyRules.AskWeek(week) is { } refusal)
+        {
+            return refusal;
+        }
+
         var monday = StudyRules.MondayOf(week ?? calendar.DateOf(clock.GetUtcNow()));
-        var items = await study.Week(id, monday, cancellation);
+        DeskItemView[] items = [.. (await study.Week(id, monday, cancellation)).Select(DeskItemView.Of), .. (await study.Taken(id, monday)).Select(DeskItemView.Of)];
         string[] ids = [.. items.Select(static item => item.Id)];
         var opened = await figures.OfItems(ids, cancellation);
         var said = await reflections.Counts(ids, cancellation);
         return new StudyDeskView(
             monday, StudyRules.NumberOf(monday), StudyRules.AskPublish(by, id) is null, await study.Reviewers(id, node.Kind), StudyRules.MayGoWithout(node.Kind),
-            await study.Studios(id, cancellation), [.. items.Select(item => DeskItemView.Of(item, opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id)))],
+            await study.Studios(id, cancellation), [.. items.Select(item => item.WithFigures(opened.GetValueOrDefault(item.Id), said.GetValueOrDefault(item.Id)))],
             node.Name, await figures.Below(id, ids, cancellation));
     }
 
@@ -88,12 +93,21 @@ public sealed record StudyDeskView(
 /// <param name="Read">How many have read it to the end; absent below 5.</param>
 /// <param name="Reflections">How many stand below it; absent below 5 as well.</param>
 /// <param name="Article">A member sent it in.</param>
+/// <param name="From">The organisation it was taken over from; absent for the node's own items.</param>
 public sealed record DeskItemView(
-    string Id, StudyColumn Column, StudyStage Stage, string Title, DateTimeOffset? At, long Version, bool Withdrawn, bool Urgent, bool Article, long? Opened, long? Read, long? Reflections)
+    string Id, StudyColumn Column, StudyStage Stage, string Title, DateTimeOffset? At, long Version, bool Withdrawn, bool Urgent, bool Article,
+    long? Opened = null, long? Read = null, long? Reflections = null, string? From = null)
 {
-    internal static DeskItemView Of(WorkingItem item, ItemFigures? figures, long reflections) => new(
+    internal static DeskItemView Of(WorkingItem item) => new(
         item.Id, item.Column, item.Stage, item.Title.Length > 0 ? item.Title : Prose.Lead(item.Body), item.At ?? item.PlanAt, item.Version, item.WithdrawnAt is not null,
-        item.UrgentAt is not null, item.MemberName is not null, StudyFigures.Shown(figures?.Opened), StudyFigures.Shown(figures?.Read), StudyFigures.Shown(reflections));
+        item.UrgentAt is not null, item.MemberName is not null);
+
+    internal static DeskItemView Of(Placed taken) => new(
+        taken.Id, taken.Column, StudyStage.Released, taken.Title.Length > 0 ? taken.Title : taken.Lead, taken.At, taken.Version,
+        Withdrawn: false, Urgent: false, Article: false, From: taken.NodeName);
+
+    internal DeskItemView WithFigures(ItemFigures? figures, long reflections) =>
+        this with { Opened = StudyFigures.Shown(figures?.Opened), Read = StudyFigures.Shown(figures?.Read), Reflections = StudyFigures.Shown(reflections) };
 }
 
 /// <param name="MayWrite">The caller may change it.</param>

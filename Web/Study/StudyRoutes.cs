@@ -17,7 +17,8 @@ public sealed class StudyRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/study", async Task<Answer<StudyWeek>> (HttpContext context, ActorReader actors, Readership readers, DateOnly? week, CancellationToken cancellation) =>
-            await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation) : Rulebook.NotFound);
+            StudyRules.AskWeek(week) is { } refusal ? refusal
+            : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation) : Rulebook.NotFound);
         api.MapGet("/study/items/{id}", async Task<Answer<StudyPage>> (string id, HttpContext context, ActorReader actors, Readership readers, CancellationToken cancellation) =>
             await actors.Of(context.User.Member()) is { } by && await readers.Item(by, id, cancellation) is { } page ? page : Rulebook.NotFound);
         api.MapPost("/study/items/{id}/read", async Task<Answer> (string id, ReadItem asked, HttpContext context, ActorReader actors, Readership readers) =>

@@ -8,7 +8,7 @@ using Web.Live.Wire;
 
 namespace Web.Study;
 
-/// <summary>Once a second, tells those who are connected here what has appeared, changed or gone for them.</summary>
+/// <summary>Twice a second, tells those who are connected here what has appeared, changed or gone for them.</summary>
 public sealed class StudyWatch(HubDatabase database, Readership readers, HubConnections connections, TimeProvider clock) : IFeature
 {
     private readonly StudyFeed _feed = new(database);
@@ -22,8 +22,9 @@ public sealed class StudyWatch(HubDatabase database, Readership readers, HubConn
             var known = new Dictionary<string, bool>(StringComparer.Ordinal);
             foreach (var connection in connections.All)
             {
-                // Anyone may have an open item on their screen.
-                if (news is { IsGone: true, Item.Open: true } || news.Followers.Contains(connection.Member) || await Concerns(connection.Actor))
+                // Anyone may have an open item on their screen, and an officer any item from below.
+                if ((news.IsGone && (news.Item.Open || StudyRules.AskOversee(connection.Actor, news.Item.Path) is null))
+                    || await Concerns(connection.Actor) || await readers.Follows(connection.Actor, news))
                 {
                     connection.Push(message);
                 }

@@ -44,14 +44,14 @@ public sealed partial class GatewayNode(
         for (var turn = 0L; ; turn++)
         {
             Try("sweep", connections.Sweep);
-            // What somebody writes below an item is with all its readers within a second.
+            // New items and reflections reach their readers within a second.
             below = below.IsCompleted && turn % 2 == 0 ? Try("reflections", reflections.Look) : below;
+            reading = reading.IsCompleted && turn % 2 == 0 ? Try("study", study.Look) : reading;
             if (turn % TurnsASecond == 0)
             {
                 Try("beat", sockets.Beat);
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
                 slow = slow.IsCompleted ? Duties(turn % TurnsARenewal == 0) : slow;
-                reading = reading.IsCompleted ? Try("study", study.Look) : reading;
                 _ = Try("readers", () => readers.Report());
             }
 
