@@ -5,10 +5,15 @@ import { i18n, useLocale, useWords } from '@/shared/i18n'
 import type { ReflectionView, StudyBrief } from '@/shared/api/schema'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
-import { put } from '@/shared/stores/study'
+import { put, useStudy } from '@/shared/stores/study'
+import { useLive } from '@/shared/stores/live'
+import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
+import Offline from '@/member/now/Offline.vue'
+import { readSaved, useSavedRows } from '@/member/now/saved'
+import { topicsFirst } from '@/member/now/topics'
 import ColumnRow from '@/member/study/ColumnRow.vue'
 import { ProseText } from '@/member/study/ProseText'
-import { COLUMNS, columnsOfToday } from '@/member/study/columns'
+import { COLUMNS, columnsOfToday, isReminding } from '@/member/study/columns'
 import { blocksOf, spokenOf } from '@/member/study/prose'
 import { arrive, branches, merge } from '@/member/study/useReflections'
 import { difference } from '@/officer/study/difference'
@@ -110,6 +115,60 @@ describe('a week', () => {
 })
 
 describe('Today', () => {
+  function withCopy() {
+    const week = {
+      monday: '2026-12-14',
+      items: [brief('kept')],
+      urgent: [],
+      corrected: [],
+      pick: brief('old', { at: 0, read: 1 }),
+      replies: [{ item: 'kept', title: 'kept', name: '王一', text: '同感' }],
+    }
+    localStorage.setItem(OFFLINE_WEEK, JSON.stringify({ member: 'm-1', at: 1, week }))
+    onTestFinished(() => localStorage.clear())
+    const { connection } = useLive()
+    const [on, onUp] = [vi.spyOn(connection, 'on'), vi.spyOn(connection, 'onUp')]
+    const study = useStudy()
+    const push = on.mock.calls.find(([event]) => event === 'study')![1] as (news: unknown) => void
+    return { study, push, connect: onUp.mock.calls[0]![0] }
+  }
+  it('shows the last page offline, in order, and forgets it on signing out', () => {
+    withCopy()
+    const session = useSession()
+    session.$patch({ me: { member: 'm-1', offices: [] } })
+    useSavedRows('later', () => [{ what: '志愿活动' }])
+    useSavedRows('sessions', () => [{ what: '支部大会' }])
+    const page = mount(Offline, { global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
+    expect(page.text()).toMatch(/没有网络.*支部大会.*kept.*同感.*志愿活动.*今天就到这里/s)
+    session.ended()
+    expect(readSaved()).toEqual({})
+  })
+  it('drops a withdrawn item and its replies from the offline copy', () => {
+    withCopy().push({ kind: 'gone', id: 'kept' })
+    expect(localStorage.getItem(OFFLINE_WEEK)).not.toContain('kept')
+  })
+  it('keeps no unchecked copy once the device has connected', () => {
+    withCopy().connect()
+    expect(localStorage.getItem(OFFLINE_WEEK)).not.toContain('kept')
+  })
+  it('corrects an older pick without moving it into this week', () => {
+    const { study, push } = withCopy()
+    study.recall()
+    push({ kind: 'changed', id: 'old', item: brief('old', { at: 0, version: 2 }) })
+    expect(study.week).toMatchObject({
+      items: [{ id: 'kept' }],
+      pick: { version: 2 },
+      corrected: [{ id: 'old' }],
+    })
+  })
+  it("puts activities on the member's topics first", () => {
+    const planned = ['例会', '夜班安全', '读书'].map((topic) => ({ topic }))
+    expect(topicsFirst(planned, ['安全']).map((it) => it.topic)).toEqual(['夜班安全', '例会', '读书'])
+  })
+  it('shows the reading reminder for an hour from the chosen time', () => {
+    expect([9, 10, 3_600_010].map((now) => isReminding({ remindAt: 10 }, now))).toEqual([false, true, false])
+    expect(isReminding({}, 10)).toBe(false)
+  })
   it("has all seven columns, with the member's topics first", () => {
     const items = ['pick', 'other', 'mine'].map((id) => brief(id))
     const columns = columnsOfToday({ items, pick: items[0], onTopic: ['mine'] })

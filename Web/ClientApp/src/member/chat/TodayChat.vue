@@ -3,6 +3,7 @@ import { onMounted, shallowRef } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { readChats, saying, type ChatView } from './api'
+import { useSavedRows } from '@/member/now/saved'
 
 /** The last words of the smallest group: where one is most likely to be missed. */
 const { t, dayClock } = useFormat()
@@ -13,6 +14,9 @@ onMounted(
       (it) => it.chats[0] ?? null,
       () => null,
     )),
+)
+useSavedRows('chat', () =>
+  chat.value?.last.map((it) => ({ what: `${chat.value?.name} · ${it.name}`, line: saying(it, t) })),
 )
 </script>
 

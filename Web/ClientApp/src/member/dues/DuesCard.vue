@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useMoney } from './money'
 import { useDues } from './useDues'
+import { useSavedRows } from '@/member/now/saved'
 
 /** The month's dues in one line. On Today it is there only while something is unpaid. */
 defineProps<{ today?: boolean }>()
@@ -16,6 +17,11 @@ watch(unpaid, (now, before) => {
   wasUnpaid.value ||= before
   paying.value &&= now
 })
+// Without the amount: it reveals the member's pay, and the copy can be read without signing in.
+useSavedRows(
+  'dues',
+  () => dues.data && (unpaid.value ? [{ what: t('dues.title'), line: t(`dues.states.${state.value}`) }] : []),
+)
 </script>
 
 <template>

@@ -16,7 +16,9 @@ import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
 import ExcuseButton from './ExcuseButton.vue'
 import RecentRow from './RecentRow.vue'
+import { useSavedRows } from './saved'
 import Sessions from './Sessions.vue'
+import { topicsFirst } from './topics'
 
 /** The seat to take, and below it what concerns the member today. */
 const CensusCard = defineAsyncComponent(() => import('@/member/census/CensusCard.vue'))
@@ -50,11 +52,19 @@ const lineOf = (it: Brief) =>
     term('type', it.type),
     ...(it.mine?.presence === 'excused' ? [t('now.excused')] : []),
   ].join(t('waiting.comma'))
-const later = computed(() => view.value?.planned.slice(view.value.live.length ? 0 : 1) ?? [])
+const later = computed(() =>
+  topicsFirst(view.value?.planned.slice(view.value.live.length ? 0 : 1) ?? [], study.week?.interests ?? []),
+)
 const recent = computed(() =>
   (view.value?.recent ?? []).filter(
     (it, index) => index < MOST_RECENT || (it.state === 'closed' && it.mine?.officer),
   ),
+)
+const rowOf = (it: Brief) => ({ what: it.topic, line: lineOf(it) })
+useSavedRows('sessions', () => view.value?.live.map(rowOf))
+useSavedRows('later', () => view.value?.planned.map(rowOf))
+useSavedRows('answers', () =>
+  answered.value.map((it) => ({ what: t('now.answered', { who: it.officerName ?? it.nodeName }) })),
 )
 onMounted(() => Promise.all([now.load(), study.load()]))
 watch(

@@ -1,19 +1,40 @@
 <script setup lang="ts">
+import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
 import NewsList from '@/member/study/NewsList.vue'
 import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
+import ConcernRow from './ConcernRow.vue'
+import { readSaved } from './saved'
 
 /** Today as it was last seen, when the app starts without a network. */
+const { t, day, clock } = useFormat()
 const study = useStudy()
 study.recall()
+const { sessions, dues, chat, answers, notices, census, later } = readSaved()
+const replies = study.week?.replies.map((it) => ({
+  what: t('now.replied', { who: it.name }),
+  line: it.text || t('room.voice'),
+}))
+const above = [sessions, dues].flatMap((rows) => rows ?? [])
+const below = [chat, answers, replies, notices, census, later].flatMap((rows) => rows ?? [])
 </script>
 
 <template>
   <div v-if="study.week" class="stack" data-testid="today-offline">
-    <h1>{{ $t('now.title') }}</h1>
+    <h1>{{ t('now.title') }}</h1>
+    <p v-if="study.keptAt" class="small quiet">
+      {{ t('study.kept', { t: `${day(study.keptAt)} ${clock(study.keptAt)}` }) }}
+    </p>
     <Urgent />
-    <TodayStudy />
+    <ul v-if="above.length" class="list">
+      <ConcernRow v-for="(row, index) in above" :key="index" v-bind="row" />
+    </ul>
+    <TodayStudy undated />
     <NewsList :items="study.news" />
+    <ul v-if="below.length" class="list">
+      <ConcernRow v-for="(row, index) in below" :key="index" v-bind="row" />
+    </ul>
+    <p class="small quiet">{{ t('now.end') }}</p>
   </div>
 </template>

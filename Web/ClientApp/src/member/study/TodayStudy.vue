@@ -3,14 +3,16 @@ import { computed } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useNow } from '@/shared/live/clock'
 import { useStudy } from '@/shared/stores/study'
 import ColumnRow from './ColumnRow.vue'
-import { columnsOfToday } from './columns'
+import { columnsOfToday, isReminding } from './columns'
 import Feature from './Feature.vue'
 
 /** What there is to read today: one good piece, and the columns with what is new. */
-defineProps<{ primary?: boolean }>()
+defineProps<{ primary?: boolean; undated?: boolean }>()
 const { t, day, clock } = useFormat()
+const now = useNow()
 const study = useStudy()
 const columns = computed(() => (study.week ? columnsOfToday(study.week) : []))
 </script>
@@ -19,12 +21,15 @@ const columns = computed(() => (study.week ? columnsOfToday(study.week) : []))
   <StateBlock v-if="study.refusal" class="card" :refusal="study.refusal" retry @retry="study.load" />
   <Loading v-else-if="!study.week" :rows="9" />
   <template v-else>
-    <p v-if="study.keptAt" class="small quiet">
+    <p v-if="study.keptAt && !undated" class="small quiet">
       {{ t('study.kept', { t: `${day(study.keptAt)} ${clock(study.keptAt)}` }) }}
     </p>
     <p v-for="it in study.week.corrected" :key="it.id" class="card spread" data-testid="study-was-corrected">
       <span>{{ t('study.wasCorrected', { title: it.title }) }}</span>
       <RouterLink class="button soft slim" :to="`/study/${it.id}`">{{ t('study.look') }}</RouterLink>
+    </p>
+    <p v-if="isReminding(study.week, now)" class="note" role="status" data-testid="study-reminder">
+      {{ t('study.reminder', { t: clock(study.week.remindAt!) }) }}
     </p>
     <Feature
       v-if="study.week.pick"

@@ -49,6 +49,11 @@ export function columnsOfToday({
   }))
 }
 
+const REMINDER_MS = 3_600_000
+/** The reading reminder shows for an hour, or until today's pick has been opened. */
+export const isReminding = ({ remindAt, pick }: Partial<StudyWeek>, now: number) =>
+  !!remindAt && now >= remindAt && now < remindAt + REMINDER_MS && !pick?.read
+
 const PUBLISHERS = ['secretary', 'deputy', 'publicity']
 /** Where somebody writes and publishes: each organisation once. A life group publishes nothing. */
 export const publishes = (offices: OfficeView[]) =>

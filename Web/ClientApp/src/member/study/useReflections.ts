@@ -104,7 +104,8 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
     if (seq && worth) own.value.set(seq, { seq, worth, appealed: false })
     await (from.value ? newest() : read())
   }
-  onMounted(load)
+  // On a live connection, onUp loads at once.
+  if (live.connection.status !== 'live') onMounted(load)
   onUnmounted(live.connection.onUp(load))
   onUnmounted(() => void command(live.connection, 'WatchItem', id, false).catch(() => undefined))
 

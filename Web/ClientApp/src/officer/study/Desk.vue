@@ -73,7 +73,13 @@ const figuresOf = (it: DeskItemView) =>
       )
     : []
 const noteOf = (it: DeskItemView) =>
-  [it.at && clock(it.at), it.article && t('study.desk.article')].filter(Boolean).join(' · ')
+  [
+    it.at && clock(it.at),
+    it.article && t('study.desk.article'),
+    it.from && t('study.desk.from', { name: it.from }),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 
 const fresh = (column?: StudyColumn, on?: string) =>
   router.push({ path: `/org/study/${studyId()}`, query: { node: node.value, column, day: on } })
@@ -164,7 +170,7 @@ async function keep(requestId: string) {
               v-for="it in itemsOf(column, on)"
               :key="it.id"
               class="item"
-              :to="`/org/study/${it.id}`"
+              :to="it.from ? `/study/${it.id}` : `/org/study/${it.id}`"
               :data-item="it.id"
             >
               <b>{{ it.title }}</b>

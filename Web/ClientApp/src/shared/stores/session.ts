@@ -7,6 +7,8 @@ import type { Me } from '@/shared/api/wire'
 
 /** Where the last week of study is kept for offline use. It goes with the session, however that ends. */
 export const OFFLINE_WEEK = 'hub.study'
+/** The same for the other parts of Today. */
+export const OFFLINE_TODAY = 'hub.today'
 
 /** Who is signed in. `unknown` until the hub has answered once. */
 export const useSession = defineStore('session', () => {
@@ -34,6 +36,7 @@ export const useSession = defineStore('session', () => {
   }
   function ended(): void {
     localStorage.removeItem(OFFLINE_WEEK)
+    localStorage.removeItem(OFFLINE_TODAY)
     me.value = undefined
     state.value = 'out'
   }

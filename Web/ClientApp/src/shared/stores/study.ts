@@ -12,6 +12,8 @@ import { OFFLINE_WEEK, useSession } from './session'
 
 /** Phones ring ten seconds after an emergency that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
+/** Thousands open these pages in the same minute, so they must not cost an extra request. */
+const BUSY_PAGES = /^\/($|study|room)/
 const DAY_MS = 86_400_000
 const ZONE_MS = 8 * 3_600_000
 const dayOf = (it: StudyBrief) => Math.floor((it.at + ZONE_MS) / DAY_MS)
@@ -61,9 +63,9 @@ export const useStudy = defineStore('study', () => {
     const held = JSON.parse(localStorage.getItem(OFFLINE_WEEK) ?? 'null') as {
       member?: string
       at: number
-      week: StudyWeek
+      week?: StudyWeek
     } | null
-    if (held && (!session.me || held.member === session.me.member))
+    if (held?.week && (!session.me || held.member === session.me.member))
       [week.value, keptAt.value] = [held.week, held.at]
   }
 
@@ -87,6 +89,7 @@ export const useStudy = defineStore('study', () => {
     change((items) => items.map((it) => (it.id === id ? { ...it, read: version, place } : it)))
     const others = (items: StudyBrief[]) => items.filter((it) => it.id !== id)
     week.value = { ...week.value!, urgent: others(now.urgent), corrected: others(now.corrected) }
+    keep()
     if (urgent.value?.id === id) urgent.value = undefined
   }
 
@@ -95,17 +98,19 @@ export const useStudy = defineStore('study', () => {
     if (kind === 'gone') {
       if (urgent.value?.id === id) urgent.value = undefined
       if (!week.value) recall()
+      if (week.value)
+        week.value = { ...week.value, replies: week.value.replies.filter((it) => it.item !== id) }
       change((items) => items.filter((it) => it.id !== id))
     }
     if (!item || !week.value) return
-    const { items, urgent: top, corrected } = week.value
-    const known = items.find((it) => it.id === id)
+    change((all) => (all.some((it) => it.id === id) ? put(all, item) : all))
+    const { items, urgent: top, corrected, pick, monday } = week.value
+    const read = [...items, pick].find((it) => it?.id === id)?.read
     week.value = {
       ...week.value,
-      items: put(items, item),
+      items: item.at + ZONE_MS < Date.parse(monday) ? items : put(items, item),
       urgent: kind === 'urgent' ? put(top, item) : top,
-      corrected:
-        kind === 'changed' && known?.read ? put(corrected, { ...item, read: known.read }) : corrected,
+      corrected: read && read < item.version ? put(corrected, { ...item, read }) : corrected,
     }
     keep()
   })
@@ -113,7 +118,11 @@ export const useStudy = defineStore('study', () => {
     if (kind === 'answered' && isStudy(id) && week.value) void load()
   })
   live.connection.onUp(() => {
-    if (week.value) void load()
+    if (week.value) return void load()
+    if (!localStorage.getItem(OFFLINE_WEEK)) return
+    // The offline copy may hold an item that has since been withdrawn: empty it or refresh it.
+    if (BUSY_PAGES.test(location.pathname)) keep()
+    else void load()
   })
   watch(
     () => session.state,
