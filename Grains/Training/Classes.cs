@@ -9,7 +9,7 @@ namespace Grains.Training;
 /// <summary>Creates or changes a class or an online course.</summary>
 /// <param name="Version">The version being edited; 0 for a new class.</param>
 /// <param name="Questions">The exam. A class without one gives hours but no certificate. Null leaves the questions as they are.</param>
-public sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, QuizQuestion[]? Questions);
+public sealed record SaveClass(string? RequestId, long Version, ClassPlan? Plan, [Optional] QuizQuestion[]? Questions);
 
 /// <summary>Cancels a class or closes a course. Hours earned in a course stay.</summary>
 public sealed record CancelClass(string? RequestId, string? Reason);

@@ -6,7 +6,9 @@ import { useList } from '@/shared/pages/useList'
 
 /** The quiz questions that the member got wrong, each with a link to the item that explains it. */
 const { t, day } = useFormat()
-const { items, refusal, load } = useList(() => get('/api/study/quiz/mistakes'))
+const { items, refusal, load } = useList(async () => ({
+  items: (await get('/api/study/quiz/mistakes')).mistakes,
+}))
 </script>
 
 <template>

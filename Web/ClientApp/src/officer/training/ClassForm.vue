@@ -78,7 +78,7 @@ const save = useSubmit(async (requestId) => {
     requestId,
     version: data.value!.version,
     plan: { ...plan.value, halfDays },
-    questions: questions.value ?? null,
+    questions: questions.value,
   }
   if (props.id) await post('/api/training/classes/{id}', body, { id: props.id })
   const id = props.id || (await post('/api/nodes/{id}/training/classes', body, { id: node.value })).id
