@@ -33,15 +33,21 @@ public sealed class Statements(
         foreach (var some in statement.DistinctBy(static it => it.Id).Chunk(Some))
         {
             string[] ids = [.. some.Select(static it => it.Id)];
-            var seen = (await database.Query<string>($"select id from statement_line where books = {books} and id in {ids}")).ToHashSet();
+            var seen = (await database.Query<StatementLine>($"select * from statement_line where books = {books} and id in {ids}")).ToDictionary(static it => it.Id, static it => it.State);
             var known = (await database.Query<Known>($"""
                 select id, books, channel, paid as fen from dues_order where id in {ids}
                 union all select r.id, o.books, o.channel, -r.fen from dues_refund r join dues_order o on o.id = r.payment where r.id in {ids}
                 """)).ToDictionary(static it => it.Id);
             var (changes, lines) = (new Changes(), new List<StatementLine>());
             var voucher = new Voucher(Ids.New("v-"), books, new[] { day.AddDays(1), calendar.DateOf(clock.Now()) }.Min(), $"{day:yyyy-MM-dd} 支付结算");
-            foreach (var (id, fen, fee) in some.Where(it => !seen.Contains(it.Id)))
+            foreach (var (id, fen, fee) in some.Where(it => seen.GetValueOrDefault(it.Id, StatementState.OnlyHub) == StatementState.OnlyHub))
             {
+                if (seen.ContainsKey(id))
+                {
+                    // An earlier statement lacked it, as happens around midnight.
+                    changes.Must($"delete from statement_line where books = {books} and id = {id} and state = 'OnlyHub'");
+                }
+
                 var own = known.GetValueOrDefault(id);
                 var (booked, state) = (own?.Fen ?? 0, StatementState.Matched);
                 if (own is null && fen > 0)

@@ -77,9 +77,11 @@ public sealed class FundPostings(HubDatabase database, FundQueries queries, Rece
             case FundKind.Refund or FundKind.Keep:
                 return await orders.Find(it.Subject) is not { State: OrderState.Unmatched } order ? Rulebook.FundsState : new Changes()
                     .Must($"update dues_order set state = 'Resolved' where id = {order.Id} and state = 'Unmatched'").Tell(order.Member, DuesAccounts.Place, order.Member)
-                    .Then(it.Kind == FundKind.Refund ? Refunds.Queue($"R{order.Id}", order.Id, fen, now) : Move(HeldForPayer, Other));
+                    .Then(it.Kind == FundKind.Refund ? Refunds.Queue($"R{order.Id}", order.Id, fen, now)
+                        : new Voucher(it.Id, order.Books, calendar.DateOf(now), MemoOf(it)).Move(fen, HeldForPayer, Other).Post());
             case FundKind.Adjust:
-                return new Changes().Must($"update statement_line set state = 'Resolved' where books = {books.Id} and id = {it.Subject} and state <> 'Resolved'")
+                return await queries.OpenLine(books.Id, it.Subject) is not { } line || line.Booked - line.Fen != fen ? Rulebook.FundsState : new Changes()
+                    .Must($"update statement_line set state = 'Resolved' where books = {books.Id} and id = {it.Subject} and state = {line.State}")
                     .Then(it.Account == Fees && fen > 0 ? await PayOut(Fees, from: Clearing) : Move(it.Account!.Value, Clearing));
             default:
                 return new Changes();

@@ -43,7 +43,7 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
     public async Task<IReadOnlyList<ProviderLine>> Statement(DateOnly day)
     {
         var answer = await Send("alipay.data.dataservice.bill.downloadurl.query", new { bill_type = "trade", bill_date = day });
-        if (answer.Field("sub_code") == "NO_BILL_DATA")
+        if (HadNoTrades(answer.Field("sub_code"), day, link.Now))
         {
             return [];
         }
@@ -55,6 +55,10 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
             ? new ProviderLine(cell("退款批次号/请求号"), -Fen(cell("商家实收（元）")), -Fen(cell("服务费（元）")))
             : new ProviderLine(cell("商户订单号"), Fen(cell("商家实收（元）")), Fen(cell("服务费（元）"))))];
     }
+
+    /// <summary>"Does not exist" is also the answer while the statement is being made, so it counts only once the next day is over.</summary>
+    internal static bool HadNoTrades(string code, DateOnly day, DateTimeOffset now) =>
+        code == "NO_BILL_DATA" || (code is "isp.bill_not_exist" or "BILL_NOT_EXIST" && now >= new DateTimeOffset(day.AddDays(2), TimeOnly.MinValue, China));
 
     private static Trade TradeOf(Func<string, string> field, string paidAt) => field("trade_status") switch
     {

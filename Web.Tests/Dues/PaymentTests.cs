@@ -238,6 +238,19 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
     }
 
     [Fact]
+    public async Task A_line_that_comes_with_the_next_statement_is_banked_once_even_if_an_adjustment_waits()
+    {
+        var order = await Bank.Pay(await OrderAsync(PayChannel.Wallet, PaymentFault.StatementLineMissing));
+        _scene.SetClock("2026-06-11 12:00");
+        Done(await FetchAsync());
+        var adjustment = await _scene.Get<FundService>().Make(Books.Finance, Books.Id, new(NewId(), FundKind.Adjust, Account: FundAccount.Bank, Memo: "漏记", Subject: order.Id));
+        Assert.True(await _scene.Get<Statements>().Match(Books.Id, PayChannel.Wallet, June.AddDays(10), [new(order.Id, 50_00, 30)]));
+        Assert.Equal(Rulebook.FundsState, await _scene.SignAsync(Books.Secretary, adjustment.Result));
+        var books = await _scene.BalancesAsync();
+        Assert.Equal((49_70, 0), (books.On(FundAccount.Bank), books.On(FundAccount.Clearing)));
+    }
+
+    [Fact]
     public async Task The_statement_finds_money_for_a_closed_order_whose_callback_was_lost()
     {
         var order = await OrderAsync(PayChannel.Wallet, PaymentFault.PaidAfterClose, PaymentFault.CallbackLost);
