@@ -1,4 +1,9 @@
+import { mount } from '@vue/test-utils'
+import { createPinia, setActivePinia } from 'pinia'
 import { describe, expect, it } from 'vitest'
+import { i18n, useLocale, useWords } from '@/shared/i18n'
+import { OFFLINE_DUES, useSession } from '@/shared/stores/session'
+import OfflineCard from '@/member/dues/OfflineCard.vue'
 import { parseAmount, rateText, yuan } from '@/member/dues/money'
 import { baseOf } from '@/member/dues/payslip'
 
@@ -16,5 +21,18 @@ describe('money', () => {
     expect([0, 1, 2].map((fen) => baseOf('selfEmployed', [1200000, 900000, 600000 + fen]))).toEqual([
       900000, 900000, 900001,
     ])
+  })
+})
+
+describe('the offline card', () => {
+  it('shows the last state until the session ends', async () => {
+    setActivePinia(createPinia())
+    await useWords(['dues'])
+    await useLocale('zh')
+    const shown = () => mount(OfflineCard, { global: { plugins: [i18n] } }).text()
+    localStorage.setItem(OFFLINE_DUES, JSON.stringify({ state: 'paid', at: 0 }))
+    expect(shown()).toContain('党费 · 已交纳')
+    useSession().ended()
+    expect(shown()).toBe('')
   })
 })

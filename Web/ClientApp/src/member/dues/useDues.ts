@@ -1,8 +1,8 @@
-import { computed } from 'vue'
+import { computed, watchEffect } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import { useNotice } from '@/shared/live/useNotice'
-import { useSession } from '@/shared/stores/session'
+import { OFFLINE_DUES, useSession } from '@/shared/stores/session'
 import { figuresOf, type Figures } from './useFigures'
 
 /** Kept between pages for when the phone is offline, and in memory only: the amount tells the income. */
@@ -30,6 +30,13 @@ export function useDues() {
     if (current.value) return current.value.state
     if (view.elsewhere) return 'elsewhere'
     return view.months.length ? 'none' : view.payees.length ? 'unpriced' : undefined
+  })
+  watchEffect(() => {
+    try {
+      if (dues.data) localStorage.setItem(OFFLINE_DUES, JSON.stringify({ state: state.value, at: dues.at }))
+    } catch {
+      // A full device only loses the offline card.
+    }
   })
   return { dues, current, bill, state }
 }

@@ -10,6 +10,9 @@ import { useSession } from '@/shared/stores/session'
 const session = useSession()
 const router = useRouter()
 const Offline = defineAsyncComponent(() => useWords(['study']).then(() => import('@/member/now/Offline.vue')))
+const OfflineDues = defineAsyncComponent(() =>
+  useWords(['dues']).then(() => import('@/member/dues/OfflineCard.vue')),
+)
 
 async function retry() {
   await session.load().catch(() => undefined)
@@ -22,6 +25,7 @@ onUnmounted(() => window.removeEventListener('online', retry))
 <template>
   <div class="page narrow">
     <Offline v-if="$route.path === '/'" />
+    <OfflineDues v-if="['/', '/me', '/me/dues'].includes($route.path)" />
     <StateBlock :refusal="UNREACHABLE" retry @retry="retry" />
   </div>
 </template>

@@ -7,6 +7,8 @@ import type { Me } from '@/shared/api/wire'
 
 /** Where the last week of study is kept for offline use. It goes with the session, however that ends. */
 export const OFFLINE_WEEK = 'hub.study'
+/** Likewise the state of the member's dues, never an amount. */
+export const OFFLINE_DUES = 'hub.dues'
 
 /** Who is signed in. `unknown` until the hub has answered once. */
 export const useSession = defineStore('session', () => {
@@ -34,6 +36,7 @@ export const useSession = defineStore('session', () => {
   }
   function ended(): void {
     localStorage.removeItem(OFFLINE_WEEK)
+    localStorage.removeItem(OFFLINE_DUES)
     me.value = undefined
     state.value = 'out'
   }
