@@ -1,8 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using Grains.Commands;
+using Grains.Dues;
 using Grains.Funds;
 using Grains.Organisation.Tree;
+using Grains.Payments;
 using Grains.Rules;
 using static Testing.DuesScene;
 
@@ -148,6 +150,36 @@ public abstract partial class DuesSuite
         });
         var books = await _scene.BalancesAsync();
         Assert.Equal((170_00, -170_00, 0), (books.Report(Committee.Id, FundSource.Dues, 2027).Opening, books.On(FundAccount.Surplus), books.On(FundAccount.Dues)));
+    }
+
+    [Fact]
+    public async Task Money_held_for_other_books_is_sent_before_its_month_closes()
+    {
+        var ((west, target), member) = (await WestAsync(), await _scene.MemberAsync());
+        await ChangeAsync(member, target.Id);
+        _scene.SetClock("2026-07-02");
+        await _scene.CashAsync(member, at: target);
+        _scene.SetClock("2026-08-02");
+        Done(await CloseAsync(June));
+        Assert.Equal(Rulebook.FundsUnsettled, await CloseAsync(June.AddMonths(1)));
+        await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: Committee.Id));
+        Done(await CloseAsync(June.AddMonths(1)));
+
+        Task<Refusal?> CloseAsync(DateOnly month) => _scene.Get<Closing>().Close(west.Finance, west.Id, new(NewId(), month, 50_00));
+    }
+
+    [Fact]
+    public async Task The_successor_of_a_merged_committee_reads_its_vouchers_and_resolves_its_unmatched_money()
+    {
+        var (west, _) = await WestAsync();
+        await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(NewId(), 50_00, 0)]);
+        Done((await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal);
+        Assert.NotEmpty((await _scene.Funds.Vouchers(west.Finance, Committee.Id, June, 0))!.Items);
+        Assert.Null(await _scene.Funds.Vouchers(west.Secretary, Committee.Id, June, 0));
+
+        await _scene.EnterAsync(west, new(NewId(), FundKind.Keep, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Unmatched).Id));
+        await _scene.Get<BranchMoves>().Follow();
+        Assert.Equal((0, 50_00), ((await _scene.BalancesAsync()).On(FundAccount.HeldForPayer), (await _scene.BalancesAsync(west)).Of(west.Id, FundSource.Dues)));
     }
 
     private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);

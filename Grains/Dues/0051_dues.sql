@@ -61,6 +61,7 @@ create table dues_month (
 );
 create index dues_month_node on dues_month (month, node);
 create index dues_month_open on dues_month (member, month) where receipt is null;
+create index dues_month_credit on dues_month (member) where paid > fen;
 create index dues_month_due on dues_month (node, due) where receipt is null;
 
 -- desk is the organisation whose turn it is.

@@ -1,6 +1,7 @@
 using Dapper;
 using Grains.Funds;
 using Grains.Inbox;
+using Grains.Payments;
 using Grains.Rules;
 using Grains.Time;
 using Storage;
@@ -11,7 +12,8 @@ namespace Grains.Dues;
 /// Stores everybody's new month, sends reminders and opens cases; in between it follows changes of standing. It writes only
 /// what differs, so a run that was cut off simply starts again.
 /// </summary>
-public sealed class Billing(CommandRunner commands, HubDatabase database, DuesAccounts accounts, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class Billing(
+    CommandRunner commands, HubDatabase database, DuesAccounts accounts, Receipts receipts, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     private const int Some = 500;
     private const int Attempts = 10;
@@ -35,6 +37,7 @@ public sealed class Billing(CommandRunner commands, HubDatabase database, DuesAc
         var month = calendar.DateOf(clock.Now()).FirstOfMonth();
         if (billed < month)
         {
+            await UseCredits();
             for (var last = ""; await database.Query<string>($"""
                 select id from member m where id > {last} and (relation = 'Registered' or exists (select 1 from dues_account a where a.member = m.id)) order by id limit {Some}
                 """) is { Count: > 0 } members; last = members[^1])
@@ -88,6 +91,23 @@ public sealed class Billing(CommandRunner commands, HubDatabase database, DuesAc
     /// <summary>A policy, an exchange rate or the end of relief has changed the amount.</summary>
     private static bool HasNewAmount(DuesAccount it) => it.Months.GetValueOrDefault(it.ThisMonth)?.Fen is { } fen
         && (it.Stored.GetValueOrDefault(it.ThisMonth) ?? it.Stored.GetValueOrDefault(it.ThisMonth.AddMonths(-1))) is { } before && before.Fen != fen;
+
+    /// <summary>Pays the months that an overpayment covers in full, so that nobody falls into arrears over a bill of 0.00.</summary>
+    private async Task UseCredits()
+    {
+        foreach (var members in (await database.Query<string>($"select distinct member from dues_month where paid > fen")).Chunk(Some))
+        {
+            await Parallel.ForEachAsync(await accounts.Load(members, clock.Now(), default), new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (account, _) =>
+            {
+                var covered = account.Payable().Where(it => it.Month <= account.ThisMonth).Select(it => account.BillUpTo(it.Month)).LastOrDefault(static it => it.Total() == 0);
+                if (covered is not null && account.Home is { } home)
+                {
+                    // If the account changed meanwhile, the credit stays on the member's bill.
+                    await commands.Run(await receipts.Issue(account, Orders.NewId(), account.Map.Books(home.Id)!.Id, home.Id, PayChannel.Credit, covered, account.Now));
+                }
+            });
+        }
+    }
 
     private async Task Bill(string[] members, DateOnly from)
     {

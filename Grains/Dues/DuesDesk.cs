@@ -62,18 +62,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
         }
 
         var first = (month ?? Today).FirstOfMonth();
-        var own = await database.Query<DuesSum>($"""
-            select node, count(*) as members, count(receipt) as paid, count(*) - count(case when receipt is null and due < {Today} then 1 end) as settled, cast(sum(paid) as bigint) as fen
-            from dues_month where month = {first} and node in {rights.Map.Downwards(node).Select(static it => it.Id).ToArray()} group by node
-            """);
-        var sums = DuesSums.Of(rights.Map, node, own.ToLookup(static it => (string?)it.Node));
-        // A secretary knows who is overdue. If they are few, the gap to a full month would be their dues.
-        if (rights.Leads(id) && !rights.Serves(id) && own.Any(it => it.Node == id && it.Members - it.Settled is > 0 and < DuesSums.PayersLeast))
-        {
-            sums[0] = sums[0] with { Fen = null };
-        }
-
-        return new DuesDeskView(first, await Worklist(rights, node), sums);
+        return new DuesDeskView(first, await Worklist(rights, node), await Sums(rights, node, first));
     }
 
     /// <summary>A secretary sees only who is overdue in their own branch.</summary>
@@ -128,9 +117,31 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
         return matters;
     }
 
+    /// <summary>A secretary learns who has paid and who is overdue, so their own members' payments enter the sum five at a time.</summary>
+    private async Task<List<DuesSum>> Sums(FundRights rights, BooksNode node, DateOnly month)
+    {
+        var rows = await database.Query<DuesSum>($"""
+            select node, count(*) as members, count(receipt) as paid, count(*) - count(case when receipt is null and due < {Today} then 1 end) as settled, cast(sum(paid) as bigint) as fen
+            from dues_month where month = {month} and node in {rights.Map.Downwards(node).Select(static it => it.Id).ToArray()} group by node
+            """);
+        if (rights.Serves(node.Id) || rows.FirstOrDefault(it => it.Node == node.Id) is not { } own || DuesSums.Step(own.Paid, own.Members) == own.Paid)
+        {
+            return DuesSums.Of(rights.Map, node, rows.ToLookup(static it => (string?)it.Node));
+        }
+
+        var earliest = await database.Query<long>($"""
+            select m.paid from dues_month m join dues_receipt r on r.id = m.receipt
+            where m.month = {month} and m.node = {node.Id} order by r.year, r.number, r.id limit {DuesSums.Step(own.Paid, own.Members)}
+            """);
+        var sums = DuesSums.Of(rights.Map, node, rows.ToLookup(static it => (string?)it.Node, it => it == own ? it with { Paid = earliest.Count, Fen = earliest.Sum() } : it));
+        sums[0] = sums[0] with { Paid = rows.Sum(static it => it.Paid), Covers = sums[0].Paid, Fen = sums[0].Paid == 0 ? null : sums[0].Fen };
+        return sums;
+    }
+
     private async Task<DuesWorklist> Worklist(FundRights rights, BooksNode node)
     {
         var served = rights.Serves(node.Id) ? rights.ServedBelow(node) : [];
+        var books = rights.Map.BooksKeptBy(served);
         var requests = (await database.Query<DuesRequest>($"""
             select r.*, m.name from dues_request r join member m on m.id = r.member
             where r.decided_at is null and (r.desk = {node.Id} and r.kind <> 'Base' or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
@@ -142,7 +153,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
             await database.First<int>($"select count(distinct member) from dues_month where node in {served} and receipt is null and due is null and fen is null"),
             await database.Query<UnmatchedPayment>($"""
                 select id, books, channel, fen, paid, paid_at from dues_order
-                where books in {served} and state in ('Open', 'Unmatched') and state <> 'Open' order by paid_at limit {Paging.Default}
+                where books in {books} and state in ('Open', 'Unmatched') and state <> 'Open' order by paid_at limit {Paging.Default}
                 """),
             await database.Query<StatementLine>($"select * from statement_line where books in {served} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"),
             await database.Query<UnbankedCash>($"""
@@ -151,7 +162,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
                 """),
             await database.Query<DuesRefund>($"""
                 select r.id, o.channel, r.fen, r.at from dues_refund r cross join dues_order o
-                where o.id = r.payment and r.next_at is not null and r.tries >= {Refunds.StuckAfter} and o.books in {served} order by r.at limit {Paging.Default}
+                where o.id = r.payment and r.next_at is not null and r.tries >= {Refunds.StuckAfter} and o.books in {books} order by r.at limit {Paging.Default}
                 """));
     }
 }

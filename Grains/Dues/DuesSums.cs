@@ -7,12 +7,19 @@ namespace Grains.Dues;
 /// <param name="Settled">Paid, waived, relief pending, not priced or not yet due.</param>
 /// <param name="Fen">Absent where it would disclose what a few people pay. It is then part of the sum above.</param>
 [method: ExplicitConstructor]
-public sealed record DuesSum(string Node, string Name, int Depth, int Members, int Paid, int Settled, long? Fen);
+public sealed record DuesSum(string Node, string Name, int Depth, int Members, int Paid, int Settled, long? Fen)
+{
+    /// <summary>Set where the sum leaves out the latest payments: how many payers it covers.</summary>
+    public int? Covers { get; init; }
+}
 
 /// <summary>Sums in tree order, from which no sum over fewer than five payers can be read or worked out by subtraction.</summary>
 public static class DuesSums
 {
     public const int PayersLeast = 5;
+
+    /// <summary>How many payers a sum may cover so that every step, also the last one to the full month, is of five or more.</summary>
+    public static int Step(int paid, int members) => paid == members ? paid : Math.Clamp(members - PayersLeast, 0, paid) / PayersLeast * PayersLeast;
 
     /// <param name="own">Each organisation's own figures, without those below it.</param>
     public static List<DuesSum> Of(BooksMap map, BooksNode node, ILookup<string?, DuesSum> own, int depth = 0)

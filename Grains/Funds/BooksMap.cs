@@ -17,6 +17,7 @@ public sealed record BooksNode(
 public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<BooksNode> nodes, IReadOnlyList<DuesPolicy> policies, IReadOnlyList<ExchangeRate> rates)
 {
     private readonly Dictionary<string, BooksNode> _nodes = nodes.ToDictionary(static it => it.Id);
+    private readonly string[] _books = [.. nodes.Where(static it => it.FirstMonth is not null).Select(static it => it.Id)];
     private readonly ILookup<string?, BooksNode> _children = nodes.Where(static it => it.DissolvedAt is null).ToLookup(static it => it.Parent);
 
     public (long Tree, long Settings) Version => version;
@@ -58,6 +59,9 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
 
     /// <summary>The nearest committee, if it has opened its books.</summary>
     public BooksNode? Books(string? id) => Committee(id) is { FirstMonth: not null } books ? books : null;
+
+    /// <summary>The books of these organisations, and of committees that were merged into them.</summary>
+    public string[] BooksKeptBy(string[] keepers) => [.. _books.Where(it => Branch(it) is { } keeper && keepers.Contains(keeper.Id))];
 
     /// <summary>The books one level up: a branch's own committee, or the committee above a committee.</summary>
     public BooksNode? Above(string? id) => Books(Branch(id)?.Parent);

@@ -105,7 +105,17 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
                 select channel from statement_due where books = {books.Id} and day < {next}
                 union all select channel from statement_line where books = {books.Id} and state in ('OnlyHub', 'Differs') and day < {next} limit 1
                 """) is not null ? Rulebook.FundsStatements
+            : await OwesOtherBooks(books) ? Rulebook.FundsUnsettled
             : null;
+    }
+
+    /// <summary>Whether money held at the month's end has not been sent yet. Sending is enough: closing waits for nobody's confirmation.</summary>
+    private async Task<bool> OwesOtherBooks(BooksState books)
+    {
+        var held = Array.FindAll(books.Amounts(-1, FundAccount.HeldForBooks), it => books.Map.Books(it.Node) is not null);
+        var later = held.Length == 0 ? [] : await database.Query<VoucherLine>(
+            VoucherLine.Select($"v.books = {books.Id} and v.month > {books.OpenMonth} and l.account = {FundAccount.HeldForBooks} and l.fen < 0"));
+        return held.Any(debt => debt.Fen > -later.Where(it => (it.Node, it.Source) == (debt.Node, debt.Source)).Sum(static it => it.Fen));
     }
 
     private static Task<string?> HashOf(HubDatabase database, string books, DateOnly month) =>

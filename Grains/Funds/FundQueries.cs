@@ -199,7 +199,7 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
     private static MoneyDesk DeskOf(FundRights rights, BooksNode node) =>
         new(node.Id, node.Name, node.Kind == NodeKind.Committee, rights.Map.Books(node.Id) is not null, rights.Serves(node.Id), rights.Leads(node.Id));
 
-    private async Task<bool> Keeps(Actor by, string id) => await directory.RightsOf(by) is var rights && rights.Serves(id) && rights.Map.Books(id)?.Id == id;
+    private async Task<bool> Keeps(Actor by, string id) => await directory.RightsOf(by) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
 
     private async Task<bool> Withholds(FundRights rights, BooksState books, string holder, int year) => holder == books.Id && !rights.Serves(holder) && await HasFewPayers(books, year);
 

@@ -342,6 +342,7 @@ public static class Rulebook
     public static readonly Refusal FundsStatements = new("funds.statements", "这个月的对账单还没有全部核对完。", "This month's statements aren't all matched yet.");
     public static readonly Refusal FundsTwice = new("funds.twice", "这件事已经办过，或正在等签字。", "This has been done already, or is waiting for a signature.");
     public static readonly Refusal FundsUnclear = new("funds.unclear", "这个月还有没查清的支付。", "This month still has payments that are unclear.");
+    public static readonly Refusal FundsUnsettled = new("funds.unsettled", "请先结清替其他党委代收的款项，再结账。", "Please settle the money you hold for other committees before closing.");
     public static readonly Refusal FundsYear = new("funds.year", "请选择已经结束的年度；返还比例为 1% 到 100%。", "Please choose a year that has ended. A return is between 1% and 100%.", 400);
     public static readonly Refusal FundsYearOpen = new("funds.year-open", "这一年还没有结账。", "This year isn't closed yet.");
 

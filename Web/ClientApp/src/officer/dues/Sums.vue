@@ -29,6 +29,7 @@ const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month:
         ])
       "
     />
+    <p v-if="data.sums[0]?.covers" class="small">{{ $t('funds.stepLine', { n: data.sums[0].covers }) }}</p>
     <p class="small quiet">{{ $t('funds.fewLine') }}</p>
   </Loaded>
 </template>
