@@ -63,7 +63,9 @@ compile() {
   mkdir -p "$artifacts"
   for project in "$@"; do touch "$artifacts/$project.begun"; done
   say "building $*"
-  if ! DOTNET_CLI_UI_LANGUAGE=en dotnet build "$root/$what" -c Release -nodeReuse:false -v minimal \
+  # The compiler runs once: it collects garbage on one thread after 256 MB, and optimises only what it has called 1,024 times (hexadecimal).
+  if ! DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=10000000 DOTNET_TC_CallCountThreshold=400 DOTNET_TieredPGO=0 \
+    DOTNET_CLI_UI_LANGUAGE=en dotnet build "$root/$what" -c Release -nodeReuse:false -v minimal \
     -tl:off 2>&1 | tee "$artifacts/build.log" | progress; then
     tail -n 30 "$artifacts/build.log" >&2
     say 'the build failed; all of it is in artifacts/build.log'
