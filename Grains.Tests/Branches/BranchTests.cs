@@ -13,11 +13,11 @@ public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
     public async Task Who_comes_online_just_before_a_watch_is_renewed_is_told_all_the_same()
     {
         var page = new Page();
-        var ear = hub.Grains.Listen<IBranchObserver>(page);
+        var observer = hub.Grains.Listen<IBranchObserver>(page);
         var branch = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
-        Assert.Equal(0, (await branch.Watch("n-1", ear)).Online);
+        Assert.Equal(0, (await branch.Watch("n-1", observer)).Online);
         await branch.Report("n-1", ["m-1"]);
-        Assert.Equal(1, (await branch.Watch("n-1", ear)).Online);
+        Assert.Equal(1, (await branch.Watch("n-1", observer)).Online);
 
         using var patience = new CancellationTokenSource(Patience);
         Assert.Equal(1, (await page.Told.Reader.ReadAsync(patience.Token)).Online);

@@ -28,7 +28,7 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     private static async Task<PollState> Poll(TestGathering gathering, IRelayObserver relay) =>
         Assert.Single((await gathering.Grain.Subscribe("n-1", relay))!.State.Polls);
 
-    private IRelayObserver Ear() => hub.Grains.Listen<IRelayObserver>(new TestRelay());
+    private IRelayObserver Observer() => hub.Grains.Listen<IRelayObserver>(new TestRelay());
 
     [Fact]
     public async Task A_prepared_poll_is_seen_by_nobody_until_it_opens_and_survives_the_opening_of_the_room()
@@ -156,11 +156,11 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         await Vote(gathering, "m-1", 2);
         await gathering.Pass(RoomLimits.Beat);
         Assert.Equal((1, null), (gathering.Stored.Log[^1].Value, gathering.Stored.Log[^1].Tally));
-        Assert.Null((await Poll(gathering, Ear())).Counts);
+        Assert.Null((await Poll(gathering, Observer())).Counts);
 
         await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"));
 
-        var closed = await Poll(gathering, Ear());
+        var closed = await Poll(gathering, Observer());
         Assert.Equal([0, 0, 1], closed.Counts!);
     }
 
@@ -178,12 +178,12 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.All(gathering.Stored.Ballots, static b => Assert.Null(b.Choices));
         Assert.All(gathering.Stored.Log.Where(static e => e.Kind == EntryKind.PollTally), static e => Assert.Null(e.Tally));
         Assert.Equal(5, gathering.Stored.Log[^1].Value);
-        Assert.Null((await Poll(gathering, Ear())).Counts);
+        Assert.Null((await Poll(gathering, Observer())).Counts);
         Assert.DoesNotContain("2", new Vote(HubFixture.Actor("m-x"), "p", "b", [2]).ToString(), StringComparison.Ordinal);
 
         await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"));
 
-        var closed = await Poll(gathering, Ear());
+        var closed = await Poll(gathering, Observer());
         Assert.Equal([3, 0, 2], closed.Counts!);
         Assert.DoesNotContain(gathering.Stored.Log, static e => e.Kind == EntryKind.PollTally && (e.Author ?? e.Subject) is not null);
     }

@@ -55,7 +55,7 @@ internal sealed class TestGathering(HubFixture hub)
     }
 }
 
-/// <summary>A web node's ear in a test: frames come out in the order in which they were delivered.</summary>
+/// <summary>A web node's observer in a test: frames come out in the order in which they were delivered.</summary>
 internal sealed class TestRelay : IRelayObserver
 {
     private readonly Channel<RoomFrame> _frames = Channel.CreateUnbounded<RoomFrame>();

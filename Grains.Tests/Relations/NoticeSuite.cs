@@ -41,9 +41,9 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
         var node = (await hub.Services.GetRequiredService<IOrganisationStore>().Node(_people.Branch.Id, default))!;
         Assert.Null(await censuses.Open(_people.Officer, node, new OpenCensus(census, node.Id, "摸排", hub.Clock.GetUtcNow().AddDays(3).ToUnixTimeMilliseconds())));
         Assert.Equal(new Notice("census", census), (await officer.NextAsync()).Notice);
-        foreach (var ear in new[] { above, other, member })
+        foreach (var observer in new[] { above, other, member })
         {
-            await ear.HeardNothingAsync();
+            await observer.HeardNothingAsync();
         }
 
         var read = Assert.Single(await WaitsAsync(_people.Officer, MatterKind.Census));

@@ -28,7 +28,7 @@ using Grains.Votes;
 namespace Grains.Tests.Rules;
 
 /// <summary>
-/// <c>rights-matrix.txt</c> shows every cell: standing × right (rules §1), and deed × officer. It is written by the
+/// <c>rights-matrix.txt</c> shows every cell: standing × right (rules §1), and action × officer. It is written by the
 /// function itself and checked in: a change of a right is a change of that file that somebody reads.
 /// HUB_WRITE_GOLDEN=1 writes it anew.
 /// </summary>
@@ -212,15 +212,15 @@ public sealed class RightsMatrixTests
             Line(text, $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}", Enum.GetValues<Electorate>().Select(e => Cell(Rights.Ask(place, e))));
         }
 
-        text.Append("\n# What an office opens on a branch: deed × role and where the office is held.\n");
+        text.Append("\n# What an office opens on a branch: action × role and where the office is held.\n");
         var held = from role in Enum.GetValues<Role>()
                    from place in new[] { ("on it", Node), ("above", "/b-root/"), ("beside", "/b-root/b-general/b-other/") }
                    select (Name: $"{role} {place.Item1}", Actor: Holder(role, place.Item2));
         var people = held.Prepend(("nobody", Holder(null, ""))).ToList();
-        Line(text, "office", Deeds.Select(static d => d.Name));
+        Line(text, "office", Actions.Select(static d => d.Name));
         foreach (var (name, actor) in people)
         {
-            Line(text, name, Deeds.Select(deed => Cell(deed.Ask(actor))));
+            Line(text, name, Actions.Select(action => Cell(action.Ask(actor))));
         }
 
         text.Append("\n# What each command asks before it does anything.\n");
@@ -232,7 +232,7 @@ public sealed class RightsMatrixTests
         return text.ToString();
     }
 
-    private static readonly (string Name, Func<Actor, Refusal?> Ask)[] Deeds =
+    private static readonly (string Name, Func<Actor, Refusal?> Ask)[] Actions =
     [
         ("Moderate", static a => Rights.AskOfficer(a, Node)),
         ("Desk", static a => Rights.AskDesk(a, "b-branch")),

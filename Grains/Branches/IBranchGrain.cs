@@ -51,7 +51,7 @@ public interface IBranchGrain : IGrainWithStringKey
     Task Tick();
 }
 
-/// <summary>A web node's ear on one branch page.</summary>
+/// <summary>A web node's observer of one branch page.</summary>
 [Alias("branch-observer")]
 public interface IBranchObserver : IGrainObserver
 {

@@ -1,6 +1,6 @@
 namespace Grains.Gatherings;
 
-/// <summary>A web node's ear on one gathering. A lost frame is found by the next one (or the beat each second) and read again.</summary>
+/// <summary>A web node's observer of one gathering. A lost frame is found by the next one (or the beat each second) and read again.</summary>
 [Alias("relay-observer")]
 public interface IRelayObserver : IGrainObserver
 {

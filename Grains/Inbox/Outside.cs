@@ -41,7 +41,7 @@ public sealed class Outside : IFeature, IDisposable
     {
         _settings = options.Value;
         _machine = machine ?? Machine;
-        Http = ProviderCalls.Create(new SocketsHttpHandler { ConnectCallback = Connect, Proxy = proxy }, deaf: true);
+        Http = ProviderCalls.Create(new SocketsHttpHandler { ConnectCallback = Connect, Proxy = proxy }, statusOnly: true);
     }
 
     internal HttpClient Http { get; }

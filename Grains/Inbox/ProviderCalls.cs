@@ -10,13 +10,13 @@ internal static class ProviderCalls
 {
     public static readonly TimeSpan Most = TimeSpan.FromSeconds(10);
 
-    /// <param name="deaf">Nothing is read but the status: who answers may do so without end.</param>
-    public static HttpClient Create(SocketsHttpHandler? how = null, bool deaf = false)
+    /// <param name="statusOnly">Nothing is read but the status: who answers may do so without end.</param>
+    public static HttpClient Create(SocketsHttpHandler? how = null, bool statusOnly = false)
     {
         how ??= new SocketsHttpHandler();
         (how.AllowAutoRedirect, how.PooledConnectionLifetime) = (false, TimeSpan.FromMinutes(5));
         // No log of its own: addresses hold tokens.
-        return new HttpClient(new Leaving(how, deaf)) { Timeout = Most, MaxResponseContentBufferSize = 1 << 20 };
+        return new HttpClient(new Leaving(how, statusOnly)) { Timeout = Most, MaxResponseContentBufferSize = 1 << 20 };
     }
 
     /// <summary>A fault of a call after which nobody can have got anything.</summary>
@@ -26,7 +26,7 @@ internal static class ProviderCalls
     };
 
     /// <summary>A firewall that drops what goes out, and a server that hangs before it has read anything, look alike to the clock.</summary>
-    private sealed class Leaving(HttpMessageHandler inner, bool deaf) : DelegatingHandler(inner)
+    private sealed class Leaving(HttpMessageHandler inner, bool statusOnly) : DelegatingHandler(inner)
     {
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
@@ -35,7 +35,7 @@ internal static class ProviderCalls
             try
             {
                 var answer = await base.SendAsync(request, cancellationToken);
-                if (deaf)
+                if (statusOnly)
                 {
                     answer.Content.Dispose();
                     answer.Content = new ByteArrayContent([]);

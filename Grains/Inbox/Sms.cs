@@ -66,7 +66,7 @@ public sealed class SmsOptions : IChannelSettings
 public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase database, MessagePolicies policies, HubCalendar calendar, TimeProvider clock, ILogger<Sms> log) : IFeature
 {
     private const int WarnPercent = 80;
-    private static readonly HttpClient Http = ProviderCalls.Create(deaf: true);
+    private static readonly HttpClient Http = ProviderCalls.Create(statusOnly: true);
 
     private DateOnly _warned;
 

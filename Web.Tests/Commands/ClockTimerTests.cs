@@ -10,13 +10,13 @@ public sealed class ClockTimerTests
     public async Task It_pokes_at_every_tick_never_twice_at_once_and_survives_failures()
     {
         var time = new FakeClock();
-        var poked = Channel.CreateUnbounded<TaskCompletionSource>();
+        var woken = Channel.CreateUnbounded<TaskCompletionSource>();
         using var poker = new ClockTimer(
             () =>
             {
-                var poke = new TaskCompletionSource();
-                poked.Writer.TryWrite(poke);
-                return poke.Task;
+                var turn = new TaskCompletionSource();
+                woken.Writer.TryWrite(turn);
+                return turn.Task;
             },
             time,
             NullLogger<ClockTimer>.Instance);
@@ -24,14 +24,14 @@ public sealed class ClockTimerTests
         await time.Armed(1);
 
         time.Advance(ClockTimer.Period);
-        var first = await poked.Reader.ReadAsync();
+        var first = await woken.Reader.ReadAsync();
         time.Advance(ClockTimer.Period);
-        Assert.False(poked.Reader.TryRead(out _));
+        Assert.False(woken.Reader.TryRead(out _));
         first.SetException(new TimeoutException());
-        var second = await poked.Reader.ReadAsync();
+        var second = await woken.Reader.ReadAsync();
         second.SetResult();
         time.Advance(ClockTimer.Period);
-        Assert.NotNull(await poked.Reader.ReadAsync());
+        Assert.NotNull(await woken.Reader.ReadAsync());
 
         await poker.StopAsync(CancellationToken.None);
         Assert.True(poker.ExecuteTask!.IsCompletedSuccessfully);

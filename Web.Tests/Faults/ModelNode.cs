@@ -7,7 +7,7 @@ using Web.Tests.Live;
 namespace Web.Tests.Faults;
 
 /// <summary>
-/// A web node of a world: its ear at the grain, its relayed room, its fan and the clients that sit here. The network
+/// A web node of a world: its observer at the grain, its relayed room, its fan and the clients that sit here. The network
 /// between the grain and the room is in the world's hand: frames wait here until they are delivered, lost or doubled.
 /// </summary>
 internal sealed class ModelNode : IRelayObserver

@@ -164,8 +164,8 @@ public sealed class MailTests : IAsyncLifetime
         using var end = new CancellationTokenSource();
         using var two = new StringContent("a");
         var open = http.PostAsync(new Uri($"http://{server.LocalEndpoint}"), two, end.Token);
-        using var deaf = await server.AcceptTcpClientAsync();
-        using var reader = new StreamReader(deaf.GetStream());
+        using var silent = await server.AcceptTcpClientAsync();
+        using var reader = new StreamReader(silent.GetStream());
         while (await reader.ReadLineAsync() is { Length: > 0 })
         {
         }

@@ -47,7 +47,7 @@ const entry = (action: string, detail: string, subject = ''): AuditEntry => ({
 })
 
 describe('the audit', () => {
-  it('has words in both languages for every deed that the hub records', () => {
+  it('has words in both languages for every action that the hub records', () => {
     expect(actions.length).toBeGreaterThan(100)
     for (const list of [zh.actions, en.actions] as Record<string, string>[])
       expect(actions.filter((it) => !list[it])).toEqual([])
@@ -61,7 +61,7 @@ describe('the audit', () => {
     for (const list of [zh.kinds, en.kinds]) expect(Object.keys(list).sort()).toEqual([...kinds].sort())
   })
 
-  it('records deeds by the names that the features have for them alone', () => {
+  it('records actions by the names that the features have for them alone', () => {
     const literal =
       /(new AuditFact\(|\.Audit\(|NoteAsync\(|\bAction = |\bOrder\(\s*draft,)[^;]*?\$?"[a-z-]+\.[\w{.-]+"/
     expect(code.flatMap((it) => it.match(literal)?.[0] ?? [])).toEqual([])

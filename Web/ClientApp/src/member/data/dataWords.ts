@@ -79,9 +79,9 @@ export function useDataWords() {
     /** From what to what; who disputes a figure does not say what it is to be. */
     change: (it: Correction) =>
       it.wanted ? `${was(it)} → ${value(it.field, it.wanted)}` : `${t('data.mine.now')} ${was(it)}`,
-    /** Kinds of deeds to choose from, with their names: what stands before the dot of an action. */
+    /** Kinds of actions to choose from, with their names: what stands before the dot of an action. */
     kinds: () => tm('data.kinds') as Record<string, string>,
-    /** What a deed was about beside its subject. */
+    /** What an action was about beside its subject. */
     detail: (entry: AuditEntry, names: Record<string, string>) =>
       entry.detail
         .split(/[ ,]+/)
