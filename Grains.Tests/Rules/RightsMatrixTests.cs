@@ -15,12 +15,16 @@ using Grains.Enterprises;
 using Grains.Funds;
 using Grains.Gatherings;
 using Grains.Inbox;
+using Grains.Lessons;
 using Grains.Members;
 using Grains.Offices;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Study;
+using Grains.Study.Platforms;
+using Grains.Suggestions;
+using Grains.Training;
 using Grains.Transfers;
 using Grains.VirtualBranches;
 using Grains.Votes;
@@ -137,6 +141,21 @@ public sealed class RightsMatrixTests
         .. Of("a registered member of the Party", typeof(AskCard)),
         .. Of("Personnel of the home branch, never for oneself", typeof(GiveCard)),
         .. Of("one's own, else Personnel of the home branch", typeof(EndCard)),
+        .. Of("an officer who publishes there", typeof(CallForLessons), typeof(OnPlatform), "LessonCalls.Cancel", "StudyService.AskEdit"),
+        .. Of("an officer who publishes there, never for oneself", typeof(ReviewLesson)),
+        .. Of("the text's author, or an officer who publishes there", typeof(MarkScript)),
+        .. Of("one's own", "LessonService.Send"),
+        .. Of("one's own, else an officer who publishes there or above", typeof(WithdrawLesson)),
+        .. Of("a member who may see it", typeof(ShareLesson), typeof(BookVisit), "SuggestionService.Follow"),
+        .. Of("a reader of the item who may summon in the group", typeof(StartTogether)),
+        .. Of("the author of the message", typeof(MakeSuggestion)),
+        .. Of("its owner", typeof(AnswerSuggestion)),
+        .. Of("an organiser", typeof(SaveClass), typeof(CancelClass), typeof(RemoveParticipant), typeof(SetClassPlaces), typeof(RevokeCertificate), typeof(SaveBase), typeof(AddVisit)),
+        .. Of("an organiser, never for oneself", typeof(CheckInByName)),
+        .. Of("an organiser; to enrol, leave or sit an exam, a member who may see the class", typeof(TrainingRequest)),
+        .. Of("a participant", typeof(CheckInByCode), typeof(AnswerExam)),
+        .. Of("an officer of the member's branch", typeof(OfferClass), typeof(ExemptMember)),
+        .. Of("the root's secretary", typeof(SetTrainingPolicy)),
         .. Of("one's own", typeof(AskDues)),
         .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
         .. Of("secretary or deputy of its desk, for a base the finance officer, never for oneself", typeof(DecideDues)),
@@ -144,8 +163,8 @@ public sealed class RightsMatrixTests
         .. Of("the finance officer of the books", typeof(OpenBooks), typeof(CloseBooksMonth), "Statements.Fetch"),
         .. Of("the finance officer; spending, asking and allocating also the secretary", typeof(MakeFundEntry)),
         .. Of("the second of finance officer and secretary; for money in transit the receiver", typeof(SignFundEntry)),
-        .. Of("a full member; for a life group a member of the Party", typeof(FoundVirtual)),
-        .. Of("a member of the Party", typeof(JoinVirtual)),
+        .. Of("a full member; for a life group also other members, activists and seat holders", typeof(FoundVirtual)),
+        .. Of("a member of the Party; for a life group also activists and seat holders", typeof(JoinVirtual)),
         .. Of("one's own", typeof(TakeBackRequest), typeof(LeaveVirtual)),
         .. Of("a member of it", typeof(SignTexts), typeof(StandForPost), typeof(CastVote)),
         .. Of("its leader", typeof(AnswerRequest), typeof(ChangeVirtual), typeof(OfferPost)),

@@ -51,9 +51,7 @@ public sealed class LessonCalls(CommandRunner commands, HubDatabase database, Le
     /// <summary>The calls of the officer's organisations, until a month after their end. They reach down both lines of the tree.</summary>
     public Task<IReadOnlyList<LessonCall>> ForOfficer(Actor by, CancellationToken cancellation = default) => Read(
         $"c.node in {LessonRules.PublishesFor(by)} and c.last_day >= {Today.AddMonths(-1)}",
-        $"""
-        with recursive below (id) as (select c.node union select x.id from below join node x on x.parent = below.id or x.sector_parent = below.id) select id from below
-        """,
+        NodesBelowCall,
         cancellation);
 
     /// <summary>The organisation that called; null if the call is over or not for this member.</summary>
@@ -72,4 +70,8 @@ public sealed class LessonCalls(CommandRunner commands, HubDatabase database, Le
             from lesson_call c join node o on o.id = c.node where {which} order by c.last_day, c.id limit {Paging.Default}
             """, cancellation);
     }
+
+    private static Sql NodesBelowCall => $"""
+        with recursive below (id) as (select c.node union select x.id from below join node x on x.parent = below.id or x.sector_parent = below.id) select id from below
+        """;
 }

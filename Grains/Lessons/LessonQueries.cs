@@ -130,10 +130,11 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
     {
         string[] places = [by.Node, .. by.Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat).Select(static it => it.Node)];
         var levels = await Levels(by);
-        return $"""
+        Sql visible = $"""
             l.id in (select id from lesson where node in ({Branches(places)})
                 union all select lesson from lesson_review where node in {levels} and state = {LessonReviewState.Released})
             """;
+        return visible;
     }
 
     private static Sql ReviewableBy(Actor by) => $"""
@@ -152,7 +153,7 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
 
     private async Task<LessonList> List(Sql which, string? after, CancellationToken cancellation)
     {
-        Sql older = after is null ? $"" : (Sql)$"and (l.at, l.id) < (select at, id from lesson where id = {after})";
+        Sql older = after is null ? $"" : OlderThan(after);
         var items = await database.Query<Lesson>(Select($"{which} {older} order by l.at desc, l.id desc limit {Paging.Default}"), cancellation);
         return new LessonList(items, items.Count == Paging.Default ? items[^1].Id : null);
     }
@@ -169,4 +170,6 @@ public sealed class LessonQueries(HubDatabase database, Readership readers, Chat
         from {Tables} join member m on m.id = l.member join media f on f.id = l.media
         where {which}
         """;
+
+    private static Sql OlderThan(string after) => $"and (l.at, l.id) < (select at, id from lesson where id = {after})";
 }

@@ -25,16 +25,14 @@ public sealed class LessonScripts(CommandRunner commands, HubDatabase database, 
     public async Task<LessonScript[]> ForMember(Actor by, CancellationToken cancellation = default)
     {
         var levels = await lessons.Levels(by);
-        return await Read(by, $"""
-            v.item is not null and exists (select 1 from study_place p where p.item = i.id and p.node in {levels}) order by v.at desc, i.id limit {Paging.Default}
-            """, cancellation);
+        return await Read(by, VoiceableAt(levels), cancellation);
     }
 
     public Task<Refusal?> Mark(Actor by, string item, MarkScript asked) => commands.Run(by.Member, asked.RequestId, $"script {item} {asked.Voiceable}", async now =>
         await Find(by, item) is not { MayMark: true } script ? Rulebook.NotFound
         : new Changes().Audit(LessonActions.Script, item, script.Node).May(asked.Voiceable
-            ? (Sql)$"insert into lesson_script (item, at) values ({item}, {now}) on conflict do nothing"
-            : (Sql)$"delete from lesson_script where item = {item}"));
+            ? Allow(item, now)
+            : Disallow(item)));
 
     private async Task<LessonScript[]> Read(Actor by, Sql which, CancellationToken cancellation)
     {
@@ -48,4 +46,12 @@ public sealed class LessonScripts(CommandRunner commands, HubDatabase database, 
         var readable = await readers.Readable(by, [.. scripts.Select(static it => it.Item)], cancellation);
         return [.. scripts.Where(it => readable.ContainsKey(it.Item))];
     }
+
+    private static Sql VoiceableAt(string[] levels) => $"""
+        v.item is not null and exists (select 1 from study_place p where p.item = i.id and p.node in {levels}) order by v.at desc, i.id limit {Paging.Default}
+        """;
+
+    private static Sql Allow(string item, DateTimeOffset now) => $"insert into lesson_script (item, at) values ({item}, {now}) on conflict do nothing";
+
+    private static Sql Disallow(string item) => $"delete from lesson_script where item = {item}";
 }

@@ -92,6 +92,8 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
             select g.opened_at as at, g.topic as title, null as item, g.id as gathering from roster_line r join gathering g on g.id = r.gathering
             where r.member = {member} and g.opened_at >= {from} and g.opened_at < {to} and {which}
             """;
+        Sql lessons = $"select at, title, id as item, null as gathering from lesson where member = {member} and at >= {from} and at < {to} and withdrawn_at is null";
+        Sql suggestions = $"select at, text as title, null as item, null as gathering from suggestion where member = {member} and at >= {from} and at < {to}";
         return figure switch
         {
             MonthFigure.Days => database.Query<MonthEvent>($"""
@@ -110,8 +112,8 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                 """, cancellation),
             MonthFigure.Reflections => Dated(reflections),
             MonthFigure.Articles => Dated(articles),
-            MonthFigure.Lessons => Dated($"select at, title, id as item, null as gathering from lesson where member = {member} and at >= {from} and at < {to} and withdrawn_at is null"),
-            MonthFigure.Suggestions => Dated($"select at, text as title, null as item, null as gathering from suggestion where member = {member} and at >= {from} and at < {to}"),
+            MonthFigure.Lessons => Dated(lessons),
+            MonthFigure.Suggestions => Dated(suggestions),
             _ => Dated(sessions),
         };
 

@@ -85,7 +85,7 @@ public sealed class SuggestionService(
 
     /// <summary>The suggestions that the member made or follows.</summary>
     public async Task<Suggestion[]> OfMember(string member, CancellationToken cancellation = default) => await VisibleTo(member, await Read(
-        $"s.id in (select id from suggestion where member = {member} union all select suggestion from suggestion_follower where member = {member})", cancellation));
+        MadeOrFollowedBy(member), cancellation));
 
     /// <summary>The suggestions that the officer answers.</summary>
     public async Task<IReadOnlyList<Suggestion>> OfOwner(Actor by, CancellationToken cancellation = default) => by.Offices.Length == 0 ? [] : await Read(OwnedBy(by), cancellation);
@@ -152,4 +152,7 @@ public sealed class SuggestionService(
         from suggestion s join member m on m.id = s.member join member o on o.id = s.owner
         where {which} order by case when s.state in ({SuggestionState.Open}, {SuggestionState.Planned}) then 0 else 1 end, s.at desc, s.id limit {Paging.Most}
         """, cancellation);
+
+    private static Sql MadeOrFollowedBy(string member) =>
+        $"s.id in (select id from suggestion where member = {member} union all select suggestion from suggestion_follower where member = {member})";
 }

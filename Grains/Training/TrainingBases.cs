@@ -90,7 +90,7 @@ public sealed class TrainingBases(
         : new Changes()
             .Must($"update training_visit set cancelled_at = {now} where id = {id} and cancelled_at is null")
             .Audit(TrainingActions.Base, row.Node, visit.Base)
-            .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, $"select member from training_booking where visit = {id}", now)));
+            .Then(await notices.SendAll(TrainingNoticeKind.VisitCancelled, visit.Base, VisitorsOf(id), now)));
 
     public Task<Refusal?> Book(Actor by, string id, BookVisit asked) => commands.Run(by.Member, asked.RequestId, $"book {id} {asked.People}", async now =>
     {
@@ -142,4 +142,6 @@ public sealed class TrainingBases(
 
     [method: ExplicitConstructor]
     private sealed record VisitRow(string Id, string Base, DateTimeOffset StartsAt, string Host, int Places);
+
+    private static Sql VisitorsOf(string id) => $"select member from training_booking where visit = {id}";
 }

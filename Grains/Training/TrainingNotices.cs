@@ -51,10 +51,13 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
     {
         var roles = Array.ConvertAll(TrainingRights.Roles, static role => role.ToString());
         return await database.First<string>($"select n.path from training_class c join node n on n.id = c.node where c.id = {id} and c.online = 0") is { } path
-            ? await Refresh(id, $"select distinct member from office where node in {path.Split('/')} and role in {roles} and ended_at is null", DeskChanged)
+            ? await Refresh(id, OfficersAlong(path, roles), DeskChanged)
             : new Changes();
     }
 
     internal async Task<Changes> Refresh(string subject, Sql members, string kind = Changed) =>
         (await database.Query<string>(members)).Aggregate(new Changes(), (changes, member) => changes.Tell(member, kind, subject));
+
+    private static Sql OfficersAlong(string path, string[] roles) =>
+        $"select distinct member from office where node in {path.Split('/')} and role in {roles} and ended_at is null";
 }

@@ -42,19 +42,20 @@ internal static class DemoTenant
         plan = plan with { Offices = [.. plan.Offices, DemoDues.FinancePost(plan)] };
         var signIns = Choose(plan).Select(pair => new DemoSignIn(
             pair.Role, pair.Member.Number, Password())).ToList();
+        var registered = plan.Members.First(member => member.Number == signIns[1].Number);
         // The file first: people without a password are of no use, a file without people is written anew.
         DemoSignIns.Write(folder, signIns);
         await DemoYear.ImportAsync(database, Arm(plan, signIns), cancellation);
         await new RosterWriter(database, TimeProvider.System).ImportAsync(DemoEnterprises.Plan(plan), null, cancellation);
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
-        await DemoDues.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
+        await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
-        await DemoTraining.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
+        await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
-        await DemoReflections.WriteAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
-        await DemoLessons.RecordAsync(database, plan, plan.Members.First(member => member.Number == signIns[1].Number), TimeProvider.System.GetUtcNow());
-        await DemoMonth.RecordAsync(database, plan.Members.First(member => member.Number == signIns[1].Number).Node, TimeProvider.System.GetUtcNow());
+        await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
+        await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
+        await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
         await GivePhonesAsync(database);
         return signIns;
     }
