@@ -12,11 +12,15 @@ public static class SampleRecordings
         return [.. Enumerable.Repeat(frame, seconds * 1000 / 36).SelectMany(static bytes => bytes)];
     }
 
-    /// <summary>A video that an empty box at its end brings to exactly this size.</summary>
-    public static byte[] Video(int bytes)
+    public static byte[] Video(int bytes) => Padded("h264.mp4", bytes);
+
+    public static byte[] Voice(int bytes) => Padded("aac.m4a", bytes);
+
+    /// <summary>An empty box at its end brings the file to exactly this size.</summary>
+    private static byte[] Padded(string name, int bytes)
     {
-        byte[] video = [.. Read("h264.mp4"), 0, 0, 0, 0, .. "free"u8];
-        Array.Resize(ref video, bytes);
-        return video;
+        byte[] file = [.. Read(name), 0, 0, 0, 0, .. "free"u8];
+        Array.Resize(ref file, bytes);
+        return file;
     }
 }

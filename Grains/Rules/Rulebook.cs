@@ -148,7 +148,6 @@ public static class Rulebook
     public static readonly Refusal MediaDay = new("media.day", "你 24 小时内上传的图片和录音录像已达上限，请明天再传；文字消息照常发送。", "You have reached your upload limit for 24 hours. You can still send messages without files.", 429);
     public static readonly Refusal MediaDisk = new("media.disk", "服务器空间不足，暂时不能上传图片和录音录像；文字消息照常发送。", "The hub is running out of space and accepts no pictures or recordings for now. You can still send messages without files.", 503);
 
-    public static readonly Refusal ClipType = new("media.clip-type", "只支持浏览器录制的 WebM、Ogg 和 MP4。", "Only WebM, Ogg and MP4 recordings made by a browser are accepted.", 415);
     public static readonly Refusal RecordingType = new("media.recording-type", "这个文件不是每部手机都能播放。请用 MP4（H.264/AAC）、M4A 或 MP3；用相机拍摄时，请关闭“高效视频”（HEVC）。", "This file won't play on every phone. Use MP4 (H.264/AAC), M4A or MP3. In your camera's settings, turn off high-efficiency video (HEVC).", 415);
     public static readonly Refusal ClipSize = new("media.clip-size", "录音不超过 2 MB，录像不超过 10 MB，都不超过 60 秒。", "Voice messages can have up to 2 MB, videos up to 10 MB, both up to 60 seconds.", 413);
     public static readonly Refusal ChatClip = new("media.chat-clip", "录音不超过 60 秒、2 MB；录像不超过 5 分钟、200 MB。", "Voice messages can have up to 60 seconds and 2 MB, videos up to 5 minutes and 200 MB.", 413);

@@ -14,18 +14,16 @@ namespace Web.Tests.Api;
 public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]
-    [InlineData("voice", ClipFormat.WebM, "audio/webm")]
-    [InlineData("voice", ClipFormat.Ogg, "audio/ogg")]
-    [InlineData("voice", ClipFormat.Mp4, "audio/mp4")]
-    [InlineData("video", ClipFormat.WebM, "video/webm")]
-    [InlineData("video", ClipFormat.Mp4, "video/mp4")]
-    public async Task A_recording_goes_in_and_comes_out_in_parts(string kind, ClipFormat format, string type)
+    [InlineData("voice", "aac.m4a", "audio/mp4")]
+    [InlineData("voice", "sound.mp3", "audio/mpeg")]
+    [InlineData("video", "h264.mp4", "video/mp4")]
+    public async Task A_recording_goes_in_and_comes_out_in_parts(string kind, string file, string type)
     {
         var id = await hub.OpenAsync();
         using var member = await hub.SignInAsync(Tenant.Member);
-        var bytes = Clips.Bytes(format, 5_000);
+        var bytes = SampleRecordings.Read(file);
         var clip = (await member.SendAsync(Clips.Upload(id, kind, bytes, 12))).Expect(HttpStatusCode.Created).Json;
-        Assert.Equal((kind, 12, 5_000), (clip.GetProperty("kind").GetString(), clip.GetProperty("seconds").GetInt32(), clip.GetProperty("bytes").GetInt32()));
+        Assert.Equal((kind, 2, bytes.Length), (clip.GetProperty("kind").GetString(), clip.GetProperty("seconds").GetInt32(), clip.GetProperty("bytes").GetInt32()));
 
         var path = $"/api/media/{clip.GetProperty("media").GetString()}";
         var whole = (await member.GetAsync(path)).Expect(HttpStatusCode.OK);
@@ -51,19 +49,15 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
             [], "<html></html>"u8.ToArray(), Pictures.Png(4, 4), "OggS"u8.ToArray(), [0x1A, 0x45, 0xDF, 0xA3, .. "matroska"u8], "RIFF....WAVE"u8.ToArray(),
         })
         {
-            (await member.SendAsync(Clips.Upload(id, "voice", bytes, 5))).Expect(HttpStatusCode.UnsupportedMediaType, "media.clip-type");
+            (await member.SendAsync(Clips.Upload(id, "voice", bytes, 5))).Expect(HttpStatusCode.UnsupportedMediaType, "media.recording-type");
         }
 
-        foreach (var seconds in new[] { 0, 61, 600, -1 })
-        {
-            (await member.SendAsync(Clips.Upload(id, "voice", Clips.Bytes(ClipFormat.WebM, 100), seconds)))
-                .Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
-        }
-
-        (await member.SendAsync(Clips.Upload(id, "voice", Clips.Bytes(ClipFormat.WebM, (int)SpooledClip.VoiceMost + 1), 60)))
+        (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Mp3(61), 5))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
+        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Read("video-300s.mp4"), 5))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
+        (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost + 1), 60)))
             .Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
-        (await member.SendAsync(Clips.Upload(id, "voice", Clips.Bytes(ClipFormat.WebM, (int)SpooledClip.VoiceMost), 60))).Expect(HttpStatusCode.Created);
-        (await member.SendAsync(Clips.Upload(id, "video", Clips.Bytes(ClipFormat.Mp4, (int)SpooledClip.VideoMost + 1), 60)))
+        (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost), 60))).Expect(HttpStatusCode.Created);
+        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Video((int)SpooledClip.VideoMost + 1), 60)))
             .Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
     }
 
@@ -86,14 +80,14 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
         var page = (await member.GetAsync($"/api/gatherings/{here}/log")).Json.GetProperty("entries").EnumerateArray().Last();
         Assert.Equal(own, page.GetProperty("clip").GetProperty("media").GetString());
 
-        static string Clip(string media, string kind = "voice", int seconds = 5, int bytes = 100) =>
+        static string Clip(string media, string kind = "voice", int seconds = 2, int bytes = 5_000) =>
             JsonSerializer.Serialize(new { media, kind, seconds, bytes });
 
         async Task<string> PostAsync(string id, string clip) => HubSocket.OutcomeOf(await socket.InvokeAsync(
             "Post", $"\"{here}\"", $$"""{"clientId":"{{id}}","text":"","clip":{{clip}}}"""));
 
         static async Task<string> UploadAsync(HubCaller caller, string gathering) =>
-            (await caller.SendAsync(Clips.Upload(gathering, "voice", Clips.Bytes(ClipFormat.WebM, 100), 5)))
+            (await caller.SendAsync(Clips.Upload(gathering, "voice", SampleRecordings.Voice(5_000), 2)))
                 .Expect(HttpStatusCode.Created).Json.GetProperty("media").GetString()!;
     }
 
@@ -125,16 +119,17 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
-    public void No_cut_header_throws()
+    public async Task A_gathering_refuses_recordings_that_do_not_play_on_every_phone()
     {
-        foreach (var format in Enum.GetValues<ClipFormat>())
+        var id = await hub.OpenAsync();
+        using var member = await hub.SignInAsync(Tenant.NonRegistered);
+        foreach (var (kind, bytes) in new (string, byte[])[]
         {
-            var whole = Clips.Bytes(format, ClipHeader.Enough);
-            Assert.Equal(format, ClipHeader.Read(whole));
-            for (var length = 0; length < whole.Length; length++)
-            {
-                ClipHeader.Read(whole.AsSpan(0, length));
-            }
+            ("voice", SampleRecordings.Read("opus.webm")), ("video", SampleRecordings.Read("opus.webm")), ("video", SampleRecordings.Read("vp9.mp4")),
+            ("voice", [.. "OggS"u8, 0, 2, .. new byte[100]]),
+        })
+        {
+            (await member.SendAsync(Clips.Upload(id, kind, bytes, 2))).Expect(HttpStatusCode.UnsupportedMediaType, "media.recording-type");
         }
     }
 }

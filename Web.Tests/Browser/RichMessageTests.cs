@@ -32,9 +32,19 @@ public sealed class RichMessageTests(DemoHub hub)
         foreach (var kind in new[] { "voice", "video" })
         {
             await phone.At("composer-record").ClickAsync();
-            await phone.At($"record-{kind}").ClickAsync();
-            await phone.RecordAsync();
-            await phone.At("record-stop").ClickAsync();
+            await phone.At("record-voice").WaitForAsync();
+            // A browser that cannot record H.264 with AAC offers the phone's camera instead.
+            if (kind == "video" && await phone.At("record-camera").CountAsync() > 0)
+            {
+                await phone.At("record-camera").SetInputFilesAsync(new FilePayload { Name = "camera.mp4", MimeType = "video/mp4", Buffer = SampleRecordings.Read("h264.mp4") });
+            }
+            else
+            {
+                await phone.At($"record-{kind}").ClickAsync();
+                await phone.RecordAsync();
+                await phone.At("record-stop").ClickAsync();
+            }
+
             await phone.At("record-send").WaitForAsync();
             await phone.ShootAsync($"record-{kind}");
             await phone.CheckAccessAsync($"record-{kind}");

@@ -2,7 +2,6 @@ using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Media;
 using Grains.Rules;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -63,7 +62,7 @@ public sealed class MediaRoutes : IRoutes
             return Answers.Refused(full);
         }
 
-        await using var upload = new PictureUpload(spools, clips: gathering is { Length: > 0 }, chat, portable: chat || StudyRules.IsItem(gathering));
+        await using var upload = new PictureUpload(spools, clips: gathering is { Length: > 0 }, chat);
         if (await upload.ReadAsync(context.Request, cancellation) is { } wrong)
         {
             return Answers.Refused(wrong);
@@ -94,7 +93,7 @@ public sealed class MediaRoutes : IRoutes
             var kind = upload.ClipKind;
             var saved = await media.SaveAsync(
                 new NewMedia(
-                    member, gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.ContentType(kind), 0, 0)
+                    member, gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.Recording.ContentType, 0, 0)
                 {
                     Seconds = upload.Seconds, Most = SpooledClip.ChatVideoMost,
                 },

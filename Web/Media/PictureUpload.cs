@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Rules;
@@ -14,8 +13,7 @@ namespace Web.Media;
 /// Takes a picture, a recording where <paramref name="clips"/> may be sent, or a file in a <paramref name="chat"/> out of a multipart body, part by part into spool files, each bounded and known by its own bytes. The
 /// names and types that the sender claims are not read at all, but for what a file is called.
 /// </summary>
-/// <param name="portable">Only recordings that play on every phone are accepted.</param>
-public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool portable) : IAsyncDisposable
+public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncDisposable
 {
     public const long PictureMost = 10 * 1024 * 1024;
     public const long ThumbMost = 200 * 1024;
@@ -41,8 +39,8 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool port
 
     public string FileName { get; private set; } = "";
 
-    /// <summary>Length of the recording as measured; in a format that cannot be measured, as its sender says.</summary>
-    public int Seconds { get => Clip?.Recording?.Seconds ?? field; private set; }
+    /// <summary>Length of the recording as measured.</summary>
+    public int Seconds => Clip?.Recording.Seconds ?? 0;
 
     /// <summary>Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.</summary>
     /// <exception cref="InvalidDataException">The multipart frame is broken.</exception>
@@ -71,7 +69,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool port
 
         return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds >= 1 && Seconds <= (chat && ClipKind == ClipKind.Video ? ChatVideoSeconds : RoomLimits.ClipSeconds) ? null : TooLong
+            ? Picture is null && Seconds <= (chat && ClipKind == ClipKind.Video ? ChatVideoSeconds : RoomLimits.ClipSeconds) ? null : TooLong
             : Picture is null ? Rulebook.Invalid : null;
     }
 
@@ -102,18 +100,15 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool port
                 (Clip, wrong) = await SpooledClip.TakeAsync(
                     spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : chat ? SpooledClip.ChatVideoMost : SpooledClip.VideoMost, cancellation);
                 return wrong == Rulebook.ClipSize ? TooLong
-                    : portable && Clip?.Recording?.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
+                    : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
                     : wrong;
             case "file" when chat && File is null:
                 FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
                 File = spools.Create();
                 return FileName.Length is 0 or > ChatLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, ChatLimits.FileMost, cancellation)
                     ? Rulebook.FileSize : null;
-            case "seconds":
-                Seconds = await SecondsAsync(section, cancellation);
-                return null;
-            case "width" or "height":
-                // What the picture itself says is believed instead.
+            case "seconds" or "width" or "height":
+                // What the file itself says is believed instead.
                 return null;
             default:
                 return Rulebook.Invalid;
@@ -121,12 +116,4 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat, bool port
     }
 
     private Refusal TooLong => chat ? Rulebook.ChatClip : Rulebook.ClipSize;
-
-    // Three digits say it; what is longer or no number is no length.
-    private static async Task<int> SecondsAsync(MultipartSection section, CancellationToken cancellation)
-    {
-        var digits = new byte[4];
-        var read = await section.Body.ReadAtLeastAsync(digits, digits.Length, throwOnEndOfStream: false, cancellation);
-        return read < digits.Length && Utf8Parser.TryParse(digits.AsSpan(0, read), out int seconds, out var used) && used == read ? seconds : 0;
-    }
 }

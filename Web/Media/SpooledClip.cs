@@ -1,11 +1,10 @@
-using Grains.Gatherings;
 using Grains.Media;
 using Grains.Rules;
 using Storage;
 
 namespace Web.Media;
 
-/// <summary>A recording on its way in: its bytes in a file that vanishes when closed, its format from its own first bytes.</summary>
+/// <summary>A recording on its way in: its bytes in a file that vanishes when closed, its format from its content.</summary>
 public sealed class SpooledClip : IAsyncDisposable
 {
     /// <summary>2 MB: a minute of speech at 256 kbit/s, eight times what phones record.</summary>
@@ -18,19 +17,9 @@ public sealed class SpooledClip : IAsyncDisposable
 
     private readonly FileStream _file;
 
-    private SpooledClip(FileStream file, ClipFormat? format, Recording? recording) => (_file, Format, Recording) = (file, format, recording);
+    private SpooledClip(FileStream file, Recording recording) => (_file, Recording) = (file, recording);
 
-    public ClipFormat? Format { get; }
-
-    /// <summary>Null unless it plays on every phone.</summary>
-    public Recording? Recording { get; }
-
-    public string ContentType(ClipKind kind) => Recording?.ContentType ?? $"{(kind == ClipKind.Voice ? "audio" : "video")}/{Format switch
-    {
-        ClipFormat.WebM => "webm",
-        ClipFormat.Ogg => "ogg",
-        _ => "mp4",
-    }}";
+    public Recording Recording { get; }
 
     /// <summary>The bytes from the start.</summary>
     public Stream Open()
@@ -52,17 +41,13 @@ public sealed class SpooledClip : IAsyncDisposable
             }
 
             Recording.RemoveLocation(file);
-            file.Position = 0;
-            var start = new byte[Math.Min(ClipHeader.Enough, file.Length)];
-            await file.ReadExactlyAsync(start, cancellation);
-            var (format, recording) = (ClipHeader.Read(start), Recording.Probe(file));
-            if (format is not null || recording is not null)
+            if (Recording.Probe(file) is { } recording)
             {
-                return (new SpooledClip(file, format, recording), null);
+                return (new SpooledClip(file, recording), null);
             }
 
             await file.DisposeAsync();
-            return (null, Rulebook.ClipType);
+            return (null, Rulebook.RecordingType);
         }
         catch
         {

@@ -16,8 +16,8 @@ const emit = defineEmits<{ close: []; done: [clip: Clip] }>()
 const { t } = useFormat()
 const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(LIMITS.clipSeconds)
 const chat = isChat(props.gathering)
-/** A chat takes only videos that play on every phone. If this browser cannot record them, the phone's camera can. */
-const needsCamera = chat && !recordsPortably('video')
+/** The hub takes only videos that play on every phone. If this browser cannot record them, the phone's camera can. */
+const needsCamera = !props.voice && !recordsPortably('video')
 const KINDS = props.voice || needsCamera ? (['voice'] as const) : (['voice', 'video'] as const)
 const progress = ref<number>()
 const refusal = ref<Refusal>()
@@ -115,6 +115,7 @@ async function send() {
           hidden
           accept="video/*"
           capture="user"
+          data-testid="record-camera"
           @change="camera?.files?.[0] && take(camera.files[0])"
         />
       </template>
