@@ -42,6 +42,19 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
+    public async Task A_card_holder_finds_items_of_the_home_line_only_after_following_it()
+    {
+        var home = await _scene.MemberAsync(_scene.Village);
+        await hub.Database.Execute($"insert into membership (member, node, since, kind) values ({home.Member}, {_scene.Branch.Id}, {hub.Clock.GetUtcNow()}, 'Card')");
+        var (courier, id) = (await _scene.ActorAsync(home.Member), await _scene.PublishAsync(_scene.Henan, "麦收"));
+        Assert.Empty(await FindAsync(courier, "麦收"));
+
+        Assert.Null(await _scene.Readers.Choose(courier, new ChooseStudy([], [_scene.Henan.Id])));
+        Assert.Single(await FindAsync(courier, "麦收"));
+        Assert.NotNull(await _scene.Readers.Item(courier, id));
+    }
+
+    [Fact]
     public async Task Party_dues_are_found_in_a_chat_however_they_are_written_and_signs_are_ordinary_characters()
     {
         string[] said = ["本月黨費请在25日前交", "到会率100%", "到会100元", "文件a_b", "文件axb", "党员交学费", "他说\"不等\"，再等*号"];

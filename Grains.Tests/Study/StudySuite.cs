@@ -10,6 +10,7 @@ using Grains.Study;
 using Grains.Tests.Gateways;
 using Grains.Tests.Relations;
 using Grains.Tests.Storage;
+using Grains.Tests.VirtualBranches;
 using Grains.Time;
 using Grains.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;
@@ -416,6 +417,57 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Single((await Readers.Week(late, null)).Urgent);
         hub.Clock.Advance(TimeSpan.FromHours(24));
         Assert.Empty((await Readers.Week(late, null)).Urgent);
+    }
+
+    [Fact]
+    public async Task An_unsigned_emergency_reaches_the_level_above_even_if_it_was_withdrawn()
+    {
+        var (writer, superior) = (_scene.Writer(_scene.Beijing), _scene.Editor(_scene.Centre));
+        var id = await _scene.WriteAsync(_scene.Beijing, StudyScene.Text("台风"));
+        Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
+        Assert.Null(await Study.Withdraw(writer, id, new StepWhy(StudyScene.Request(), 1, "误发")));
+        Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
+
+        hub.Clock.Advance(TimeSpan.FromHours(24));
+        await hub.Services.GetServices<IDueSource>().OfType<UnsignedEmergencies>().Single().Wake(hub.Grains, hub.Clock.Now(), default);
+        Assert.Equal(1, await hub.Database.First<long>($"select count(*) from inbox where member = {superior.Member} and event = {"sign/" + id}"));
+        Assert.Contains(await WaitsAsync(superior), it => it.Id == id);
+        Assert.Null(await Study.Sign(superior, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.DoesNotContain(await WaitsAsync(superior), it => it.Id == id);
+    }
+
+    [Fact]
+    public async Task An_edit_before_a_scheduled_item_appears_is_not_a_correction()
+    {
+        var (writer, editor) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));
+        var text = StudyScene.Text("初稿") with { PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds() };
+        var id = await _scene.PublishAsync(_scene.Branch, text);
+        Assert.Equal("初稿", (await Readers.Item(editor, id))!.Text!.Title);
+        Assert.Null((await Study.Save(writer, id, text with { Revision = 1, Title = "定稿" })).Refusal);
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+
+        hub.Clock.Advance(TimeSpan.FromMinutes(10));
+        var shown = (await Readers.Item(await _scene.MemberAsync(_scene.Branch), id))!.Text!;
+        Assert.Equal(("定稿", 1L, ""), (shown.Title, shown.Version, shown.Reason));
+    }
+
+    [Theory]
+    [InlineData("v-")]
+    [InlineData("l-")]
+    public async Task Any_member_of_a_new_group_can_start_studying_together_until_it_is_suspended(string prefix)
+    {
+        var (world, together) = (new VirtualWorld(hub), hub.Services.GetRequiredService<StudyTogether>());
+        var group = await world.FoundAsync((await _scene.MemberAsync(_scene.Branch)).Member, open: true, prefix);
+        var (member, item) = ((await _scene.MemberAsync(_scene.Branch)).Member, await _scene.PublishAsync(_scene.Branch, "一起读"));
+        Assert.Null((await world.JoinAsync(group, member)).Refusal);
+        Assert.Equal(group, Assert.Single(await together.Groups(await _scene.ActorAsync(member))).Id);
+        Assert.Null(await StartAsync());
+
+        await hub.Database.Execute($"update virtual_branch set state = {VirtualState.Suspended} where node = {group}");
+        Assert.Equal(Rulebook.VirtualSuspended, await StartAsync());
+
+        async Task<Refusal?> StartAsync() => (await together.Start(await _scene.ActorAsync(member), item, new StartTogether(StudyScene.Request(), group))).Refusal;
     }
 
     [Fact]

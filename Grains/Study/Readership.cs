@@ -73,6 +73,8 @@ internal sealed record Reading(IReadOnlyList<string> Nodes, IReadOnlySet<string>
     public IEnumerable<string> All => Nodes.Concat(Open);
 
     public bool Covers(Placed item) => (item.Open && Open.Contains(item.Place)) || Nodes.Contains(item.Place);
+
+    public bool Opens(Placed item, DateTimeOffset now) => item.At <= now && (item.Open || Covers(item));
 }
 
 /// <summary>What members read, and what they have chosen, opened and sent in.</summary>
@@ -234,10 +236,12 @@ public sealed class Readership(
     /// <summary>Those of these items that somebody comes to, as a reader or as an officer, with everywhere they stand.</summary>
     internal async Task<IReadOnlyDictionary<string, Placed[]>> Readable(Actor actor, string[] ids, CancellationToken cancellation)
     {
-        var may = await Door(actor);
+        // Following decides what opens only for card holders, whose home line is not their own by default.
+        var own = actor.Memberships.Any(static m => m.Kind == MembershipKind.Card) ? await Own(actor, cancellation) : new OwnStudy([], [], []);
+        var (reading, now) = (await Of(actor, own), clock.GetUtcNow());
         var places = (await Task.WhenAll(ids.Distinct().Select(shelves.Open)).WaitAsync(cancellation)).SelectMany(static item => item is { WithdrawnAt: null } ? item.Places : []);
         return places.GroupBy(static place => place.Id)
-            .Where(item => item.Any(may) || StudyRules.AskOversee(actor, item.First().Path) is null)
+            .Where(item => item.Any(place => reading.Opens(place, now)) || StudyRules.AskOversee(actor, item.First().Path) is null)
             .ToDictionary(static item => item.Key, static item => item.ToArray());
     }
 
@@ -324,7 +328,7 @@ public sealed class Readership(
 
     private async Task<(Placed Place, Opened Item)?> Find(Actor by, Reading reading, string id, DateTimeOffset now) =>
         await shelves.Open(id) is { } item
-            && item.Places.Where(place => (place.At <= now && (place.Open || reading.Covers(place))) || StudyRules.AskOversee(by, place.Path) is null)
+            && item.Places.Where(place => reading.Opens(place, now) || StudyRules.AskOversee(by, place.Path) is null)
                 .MinBy(static place => place.Place == place.Node ? 0 : 1) is { } found
             ? (found, item) : null;
 

@@ -32,14 +32,14 @@ internal static class StudyAudience
         """;
 }
 
-/// <summary>Tells the level above of an emergency that nobody has signed within a day.</summary>
+/// <summary>Tells the level above of an emergency that nobody has signed within a day, even if it was withdrawn: the phones have rung.</summary>
 public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
 {
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] roles = [.. StudyRules.Publishers.Select(static role => role.ToString())];
         foreach (var item in await database.Query<string>($"""
-            select id from study_item where urgent_at <= {now - StudyRules.SignWithin} and signed_at is null and alarmed_at is null and withdrawn_at is null
+            select id from study_item where urgent_at <= {now - StudyRules.SignWithin} and signed_at is null and alarmed_at is null
             """, cancellation))
         {
             var above = await database.Query<string>($"""

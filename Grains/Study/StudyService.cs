@@ -60,6 +60,8 @@ public sealed record WorkingItem(
     internal bool IsClosed => WithdrawnAt is not null || Stage == StudyStage.Refused;
 
     internal WorkingText Text => new(Column, Title, Body, Author, Source, Link, Reprint);
+
+    internal bool HasAppeared(DateTimeOffset now) => At <= now;
 }
 
 /// <summary>Writing, reviewing, releasing, correcting and withdrawing what a node publishes.</summary>
@@ -128,7 +130,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
         : item.Stage != StudyStage.Writing || item.IsClosed ? Rulebook.StudyStage
         : await AskReady(item) is { } lacks ? lacks
-        : item.Version > 0 && item.Reason.Length == 0 ? Rulebook.StudyReason
+        : item.HasAppeared(now) && item.Reason.Length == 0 ? Rulebook.StudyReason
         : await Told(Change(item, StudyActions.Submit).Must($"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"), item));
 
     /// <summary>Approves it; with the last approval that it needs it is released.</summary>
@@ -295,7 +297,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
                         select 1 from office o where o.node = i.node and o.role in {roles} and o.ended_at is null
                             and not exists (select 1 from study_review r where r.item = i.id and r.revision = i.revision and r.member = o.member)
                             and not exists (select 1 from study_writer w where w.item = i.id and w.member = o.member)))))
-                or (i.urgent_at is not null and i.signed_at is null and i.urgent_by <> {officer.Member} and i.withdrawn_at is null
+                or (i.urgent_at is not null and i.signed_at is null and i.urgent_by <> {officer.Member}
                     and (i.node in {own} or (n.parent in {own} and i.urgent_at <= {now - StudyRules.SignWithin}))))
                 and coalesce(i.member, '') <> {officer.Member}
             order by i.edited_at limit {Paging.Most}
@@ -388,7 +390,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             return lacks;
         }
 
-        if (item.Version > 0 && item.Reason.Length == 0)
+        if (item.HasAppeared(now) && item.Reason.Length == 0)
         {
             return Rulebook.StudyReason;
         }
@@ -400,11 +402,14 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
         var room = urgent is not null ? (Sql)$"({UrgentToday(item.Node, now)}) < {StudyRules.UrgentMost}"
             : item.UrgentAt is null ? Room(item.Node, item.Id, item.Column, at) : (Sql)$"1 = 1";
+        // Until a scheduled item appears there is nothing to correct, so its text is replaced.
+        var version = item.Version == 0 || item.HasAppeared(now) ? item.Version + 1 : item.Version;
         var changes = Change(item, urgent is null ? StudyActions.Release : StudyActions.Urgent).Must($"""
-            update study_item set stage = {StudyStage.Released}, version = version + 1, answer = '', urgent_at = coalesce(urgent_at, {(urgent is null ? null : (DateTimeOffset?)now)}),
+            update study_item set stage = {StudyStage.Released}, version = {version}, answer = '', urgent_at = coalesce(urgent_at, {(urgent is null ? null : (DateTimeOffset?)now)}),
                 urgent_by = coalesce(urgent_by, {(urgent is null ? null : by.Member)}), urgent_why = coalesce(urgent_why, {urgent})
             where id = {item.Id} and revision = {item.Revision} and stage = {item.Stage} and withdrawn_at is null and {room}
             """)
+            .May($"delete from study_text where item = {item.Id} and version = {version}")
             .Must(TextOf(item.Id, item.Column, item.Body, author, by.Name, now))
             .Must($"""
             insert into study_place (node, item, col, at) values ({item.Node}, {item.Id}, {item.Column}, {at})

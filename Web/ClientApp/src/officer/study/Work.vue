@@ -8,6 +8,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { useNow } from '@/shared/live/clock'
 import { requestId as newRequestId } from '@/shared/live/ids'
 import { ProseText } from '@/member/study/ProseText'
 import { COLUMNS, TOPICS } from '@/member/study/columns'
@@ -22,6 +23,7 @@ const props = defineProps<{ id: string }>()
 type Step = 'submit' | 'release' | 'sign'
 type Why = 'return' | 'withdraw' | 'urgent'
 const { t, dayClock, count } = useFormat()
+const now = useNow()
 const work = useWork(props.id)
 const { view, text, theirs } = work
 const item = computed(() => view.value?.item)
@@ -141,7 +143,7 @@ async function why(reason: string) {
             :news="isNews"
             :create="work.create"
           />
-          <label v-if="item?.version" class="field">
+          <label v-if="item?.at && item.at <= now" class="field">
             <span>{{ t('study.desk.reason') }}</span>
             <input v-model="text.reason" class="input" data-testid="work-reason" />
           </label>
