@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { describe, expect, it } from 'vitest'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
-import { OFFLINE_DUES, useSession } from '@/shared/stores/session'
+import { OFFLINE_TODAY, useSession } from '@/shared/stores/session'
 import OfflineCard from '@/member/dues/OfflineCard.vue'
 import { parseAmount, rateText, yuan } from '@/member/dues/money'
 import { baseOf } from '@/member/dues/payslip'
@@ -30,7 +30,7 @@ describe('the offline card', () => {
     await useWords(['dues'])
     await useLocale('zh')
     const shown = () => mount(OfflineCard, { global: { plugins: [i18n] } }).text()
-    localStorage.setItem(OFFLINE_DUES, JSON.stringify({ state: 'paid', at: 0 }))
+    localStorage.setItem(OFFLINE_TODAY, JSON.stringify({ dues: { state: 'paid', at: 0 } }))
     expect(shown()).toContain('党费 · 已交纳')
     useSession().ended()
     expect(shown()).toBe('')

@@ -1,15 +1,17 @@
-import { mount, RouterLinkStub } from '@vue/test-utils'
+import { flushPromises, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia, setActivePinia } from 'pinia'
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { createMemoryHistory, createRouter } from 'vue-router'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import type { ReflectionView, StudyBrief } from '@/shared/api/schema'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
+import Unreachable from '@/shared/shell/Unreachable.vue'
 import { put, useStudy } from '@/shared/stores/study'
 import { useLive } from '@/shared/stores/live'
 import { OFFLINE_WEEK, useSession } from '@/shared/stores/session'
 import Offline from '@/member/now/Offline.vue'
-import { readSaved, useSavedRows } from '@/member/now/saved'
+import { checkSavedChat, readSaved, useSaved } from '@/member/now/saved'
 import { topicsFirst } from '@/member/now/topics'
 import ColumnRow from '@/member/study/ColumnRow.vue'
 import { ProseText } from '@/member/study/ProseText'
@@ -19,7 +21,7 @@ import { arrive, branches, merge } from '@/member/study/useReflections'
 import { difference } from '@/officer/study/difference'
 
 beforeAll(async () => {
-  await useWords(['study'])
+  await useWords(['study', 'dues'])
   await useLocale('zh')
 })
 beforeEach(() => setActivePinia(createPinia()))
@@ -136,12 +138,41 @@ describe('Today', () => {
     withCopy()
     const session = useSession()
     session.$patch({ me: { member: 'm-1', offices: [] } })
-    useSavedRows('later', () => [{ what: '志愿活动' }])
-    useSavedRows('sessions', () => [{ what: '支部大会' }])
+    useSaved('later', () => [{ what: '志愿活动' }])
+    useSaved('sessions', () => [{ what: '支部大会' }])
     const page = mount(Offline, { global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
     expect(page.text()).toMatch(/没有网络.*支部大会.*kept.*同感.*志愿活动.*今天就到这里/s)
     session.ended()
     expect(readSaved()).toEqual({})
+  })
+  it('shows unpaid dues once offline, with their time', async () => {
+    withCopy()
+    useSession().$patch({ me: { member: 'm-1', offices: [] } })
+    useSaved('dues', () => ({ state: 'due', unpaid: true, at: 0 }))
+    const router = createRouter({
+      history: createMemoryHistory(),
+      routes: [{ path: '/', component: Unreachable }],
+    })
+    const page = mount(Unreachable, {
+      global: { plugins: [i18n, router], stubs: { RouterLink: RouterLinkStub } },
+    })
+    await vi.dynamicImportSettled()
+    await flushPromises()
+    expect(page.text().match(/党费/g)).toHaveLength(1)
+    expect(page.text()).toMatch(/党费.*08:00.*kept/s)
+  })
+  it('drops the saved chat lines once the member has left that group', async () => {
+    withCopy()
+    useSession().$patch({ me: { member: 'm-1', offices: [] } })
+    useSaved('chat', () => ({ id: 'chat-l-1', rows: [{ what: '周六见' }] }))
+    const chats = [{ id: 'chat-b-1' }, { id: 'chat-l-1' }]
+    vi.stubGlobal('fetch', () => Promise.resolve(Response.json({ chats })))
+    onTestFinished(() => void vi.unstubAllGlobals())
+    await checkSavedChat()
+    expect(readSaved().chat?.rows).toHaveLength(1)
+    chats.pop()
+    await checkSavedChat()
+    expect(readSaved()).toEqual({ member: 'm-1' })
   })
   it('drops a withdrawn item and its replies from the offline copy', () => {
     withCopy().push({ kind: 'gone', id: 'kept' })

@@ -8,7 +8,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { RELATIONS } from './sums'
-import { useSavedRows } from '@/member/now/saved'
+import { useSaved } from '@/member/now/saved'
 
 /** A census that asks me: one tap answers it, another tap changes the answer while it runs. Silent where there is none. */
 const { t, dayClock } = useFormat()
@@ -45,7 +45,7 @@ async function answer(it: OwnCensus, relation: Relation) {
     busy.value = ''
   }
 }
-useSavedRows('census', () => asked.value.map((it) => ({ what: it.census.title, line: it.nodeName })))
+useSaved('census', () => asked.value.map((it) => ({ what: it.census.title, line: it.nodeName })))
 </script>
 
 <template>

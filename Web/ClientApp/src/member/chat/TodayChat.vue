@@ -1,27 +1,34 @@
 <script setup lang="ts">
-import { onMounted, shallowRef } from 'vue'
+import { onMounted, onUnmounted, shallowRef } from 'vue'
 import Loading from '@/shared/components/Loading.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import { useLive } from '@/shared/stores/live'
 import { readChats, saying, type ChatView } from './api'
-import { useSavedRows } from '@/member/now/saved'
+import { useSaved } from '@/member/now/saved'
 
 /** The last words of the smallest group: where one is most likely to be missed. */
 const { t, dayClock } = useFormat()
 const chat = shallowRef<ChatView | null>()
-onMounted(
-  async () =>
-    (chat.value = await readChats().then(
-      (it) => it.chats[0] ?? null,
-      () => null,
-    )),
-)
-useSavedRows('chat', () =>
-  chat.value?.last.map((it) => ({ what: `${chat.value?.name} · ${it.name}`, line: saying(it, t) })),
+const failed = shallowRef(false)
+const load = () =>
+  readChats().then(
+    (it) => (chat.value = it.chats[0] ?? null),
+    () => (failed.value = true),
+  )
+onMounted(load)
+onUnmounted(useLive().connection.on('notice', ({ kind }) => kind === 'virtual-branch' && void load()))
+useSaved(
+  'chat',
+  () =>
+    chat.value && {
+      id: chat.value.id,
+      rows: chat.value.last.map((it) => ({ what: `${chat.value?.name} · ${it.name}`, line: saying(it, t) })),
+    },
 )
 </script>
 
 <template>
-  <Loading v-if="chat === undefined" :rows="4" />
+  <Loading v-if="chat === undefined && !failed" :rows="4" />
   <RouterLink
     v-else-if="chat?.last.length"
     class="card stack"

@@ -1,27 +1,20 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { defineAsyncComponent, ref, watch } from 'vue'
 import { useMoney } from './money'
 import { useDues } from './useDues'
-import { useSavedRows } from '@/member/now/saved'
 
 /** The month's dues in one line. On Today it is there only while something is unpaid. */
 defineProps<{ today?: boolean }>()
 const PaySheet = defineAsyncComponent(() => import('./PaySheet.vue'))
 const { t, month, monthsOf, amount, dayClock } = useMoney()
-const { dues, current, bill, state } = useDues()
+const { dues, current, bill, state, unpaid } = useDues()
 const paying = ref(false)
-const unpaid = computed(() => ['due', 'confirming', 'needsConsent'].includes(state.value ?? ''))
 // A card that was on the screen stays, to say that it is paid.
 const wasUnpaid = ref(false)
 watch(unpaid, (now, before) => {
   wasUnpaid.value ||= before
   paying.value &&= now
 })
-// Without the amount: it reveals the member's pay, and the copy can be read without signing in.
-useSavedRows(
-  'dues',
-  () => dues.data && (unpaid.value ? [{ what: t('dues.title'), line: t(`dues.states.${state.value}`) }] : []),
-)
 </script>
 
 <template>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { useFormat } from '@/shared/format/useFormat'
-import { OFFLINE_DUES } from '@/shared/stores/session'
+import { readSaved } from '@/member/now/saved'
 
 /** The last known state, for a start without a network. */
 const { t, dayClock } = useFormat()
-const last = JSON.parse(localStorage.getItem(OFFLINE_DUES) ?? 'null') as { state?: string; at: number } | null
+const last = readSaved().dues
 </script>
 
 <template>

@@ -1,8 +1,9 @@
-import { computed, watchEffect } from 'vue'
+import { computed } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import { useLiveRead } from '@/shared/live/useNotice'
-import { OFFLINE_DUES, useSession } from '@/shared/stores/session'
+import { useSession } from '@/shared/stores/session'
+import { useSaved } from '@/member/now/saved'
 import { figuresOf, type Figures } from './useFigures'
 
 /** Kept between pages for when the phone is offline, and in memory only: the amount tells the income. */
@@ -30,12 +31,7 @@ export function useDues() {
     if (view.elsewhere) return 'elsewhere'
     return view.months.length ? 'none' : view.payees.length ? 'unpriced' : undefined
   })
-  watchEffect(() => {
-    try {
-      if (dues.data) localStorage.setItem(OFFLINE_DUES, JSON.stringify({ state: state.value, at: dues.at }))
-    } catch {
-      // A full device only loses the offline card.
-    }
-  })
-  return { dues, current, bill, state }
+  const unpaid = computed(() => ['due', 'confirming', 'needsConsent'].includes(state.value ?? ''))
+  useSaved('dues', () => dues.data && { state: state.value, unpaid: unpaid.value, at: dues.at })
+  return { dues, current, bill, state, unpaid }
 }

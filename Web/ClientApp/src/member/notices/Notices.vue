@@ -6,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { talkPath } from '@/shared/live/ids'
 import { useLiveRead } from '@/shared/live/useNotice'
-import { useSavedRows } from '@/member/now/saved'
+import { useSaved } from '@/member/now/saved'
 
 /** What happened while the member was away: terms that ended, hidden messages, a new sign-in code, answers and mentions. */
 defineProps<{
@@ -76,7 +76,7 @@ function lineOf(it: NoticeLine): string {
     })
   return t('notices.term', { role: term('role', it.role ?? ''), day: date(it.at) })
 }
-useSavedRows('notices', () => all.value.map((it) => ({ what: lineOf(it), line: dayClock(it.at) })))
+useSaved('notices', () => all.value.map((it) => ({ what: lineOf(it), line: dayClock(it.at) })))
 </script>
 
 <template>

@@ -16,7 +16,7 @@ import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
 import ExcuseButton from './ExcuseButton.vue'
 import RecentRow from './RecentRow.vue'
-import { useSavedRows } from './saved'
+import { useSaved } from './saved'
 import Sessions from './Sessions.vue'
 import { topicsFirst } from './topics'
 
@@ -61,9 +61,9 @@ const recent = computed(() =>
   ),
 )
 const rowOf = (it: Brief) => ({ what: it.topic, line: lineOf(it) })
-useSavedRows('sessions', () => view.value?.live.map(rowOf))
-useSavedRows('later', () => view.value?.planned.map(rowOf))
-useSavedRows('answers', () =>
+useSaved('sessions', () => view.value?.live.map(rowOf))
+useSaved('later', () => view.value?.planned.map(rowOf))
+useSaved('answers', () =>
   answered.value.map((it) => ({ what: t('now.answered', { who: it.officerName ?? it.nodeName }) })),
 )
 onMounted(() => Promise.all([now.load(), study.load()]))

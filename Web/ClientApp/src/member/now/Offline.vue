@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useFormat } from '@/shared/format/useFormat'
 import { useStudy } from '@/shared/stores/study'
+import OfflineDues from '@/member/dues/OfflineCard.vue'
 import NewsList from '@/member/study/NewsList.vue'
 import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
@@ -16,8 +17,7 @@ const replies = study.week?.replies.map((it) => ({
   what: t('now.replied', { who: it.name }),
   line: it.text || t('room.voice'),
 }))
-const above = [sessions, dues].flatMap((rows) => rows ?? [])
-const below = [chat, answers, replies, notices, census, later].flatMap((rows) => rows ?? [])
+const below = [chat?.rows, answers, replies, notices, census, later].flatMap((rows) => rows ?? [])
 </script>
 
 <template>
@@ -27,9 +27,10 @@ const below = [chat, answers, replies, notices, census, later].flatMap((rows) =>
       {{ t('study.kept', { t: `${day(study.keptAt)} ${clock(study.keptAt)}` }) }}
     </p>
     <Urgent />
-    <ul v-if="above.length" class="list">
-      <ConcernRow v-for="(row, index) in above" :key="index" v-bind="row" />
+    <ul v-if="sessions?.length" class="list">
+      <ConcernRow v-for="(row, index) in sessions" :key="index" v-bind="row" />
     </ul>
+    <OfflineDues v-if="dues?.unpaid" />
     <TodayStudy undated />
     <NewsList :items="study.news" />
     <ul v-if="below.length" class="list">
@@ -37,4 +38,5 @@ const below = [chat, answers, replies, notices, census, later].flatMap((rows) =>
     </ul>
     <p class="small quiet">{{ t('now.end') }}</p>
   </div>
+  <OfflineDues v-else-if="dues?.unpaid" />
 </template>

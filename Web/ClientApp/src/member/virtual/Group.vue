@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import Facts from '@/member/branch/Facts.vue'
 import Schedule from '@/member/branch/Schedule.vue'
 import ClubBranches from '@/member/club/ClubBranches.vue'
+import { forgetChat } from '@/member/now/saved'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
@@ -46,6 +47,7 @@ const leaveText = computed(() =>
 async function leave() {
   const last = view.value?.members === 1
   await page.run('leave')
+  forgetChat(chatOf(props.id))
   await session.load().catch(() => undefined)
   if (last) await router.replace('/groups')
 }

@@ -9,7 +9,9 @@ import { useSession } from '@/shared/stores/session'
 /** The cached shell started without a network: nobody knows yet who is signed in. */
 const session = useSession()
 const router = useRouter()
-const Offline = defineAsyncComponent(() => useWords(['study']).then(() => import('@/member/now/Offline.vue')))
+const Offline = defineAsyncComponent(() =>
+  useWords(['study', 'dues']).then(() => import('@/member/now/Offline.vue')),
+)
 const OfflineDues = defineAsyncComponent(() =>
   useWords(['dues']).then(() => import('@/member/dues/OfflineCard.vue')),
 )
@@ -25,7 +27,7 @@ onUnmounted(() => window.removeEventListener('online', retry))
 <template>
   <div class="page narrow">
     <Offline v-if="$route.path === '/'" />
-    <OfflineDues v-if="['/', '/me', '/me/dues'].includes($route.path)" />
+    <OfflineDues v-else-if="['/me', '/me/dues'].includes($route.path)" />
     <StateBlock :refusal="UNREACHABLE" retry @retry="retry" />
   </div>
 </template>

@@ -9,8 +9,6 @@ import type { Me } from '@/shared/api/wire'
 export const OFFLINE_WEEK = 'hub.study'
 /** The same for the other parts of Today. */
 export const OFFLINE_TODAY = 'hub.today'
-/** Likewise the state of the member's dues, never an amount. */
-export const OFFLINE_DUES = 'hub.dues'
 
 /** Who is signed in. `unknown` until the hub has answered once. */
 export const useSession = defineStore('session', () => {
@@ -39,7 +37,6 @@ export const useSession = defineStore('session', () => {
   function ended(): void {
     localStorage.removeItem(OFFLINE_WEEK)
     localStorage.removeItem(OFFLINE_TODAY)
-    localStorage.removeItem(OFFLINE_DUES)
     me.value = undefined
     state.value = 'out'
   }

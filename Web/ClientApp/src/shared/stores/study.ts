@@ -8,7 +8,7 @@ import type { Refusal } from '@/shared/api/wire'
 import { serverNow } from '@/shared/live/clock'
 import { isStudy } from '@/shared/live/ids'
 import { useLive } from './live'
-import { OFFLINE_WEEK, useSession } from './session'
+import { OFFLINE_TODAY, OFFLINE_WEEK, useSession } from './session'
 
 /** Phones ring ten seconds after an emergency that no visible page has shown; thousands of pages show it in one moment. */
 const SHOWN_MS = { least: 1_000, spread: 7_000 }
@@ -114,10 +114,18 @@ export const useStudy = defineStore('study', () => {
     }
     keep()
   })
+  const checkChat = () =>
+    import('@/member/now/saved').then(
+      (it) => it.checkSavedChat(),
+      () => undefined,
+    )
   live.connection.on('notice', ({ kind, id }) => {
+    if (kind === 'virtual-branch' || kind === 'transfer') void checkChat()
     if (kind === 'answered' && isStudy(id) && week.value) void load()
   })
   live.connection.onUp(() => {
+    // The member may have left a group on another device.
+    if (localStorage.getItem(OFFLINE_TODAY) && !BUSY_PAGES.test(location.pathname)) void checkChat()
     if (week.value) return void load()
     if (!localStorage.getItem(OFFLINE_WEEK)) return
     // The offline copy may hold an item that has since been withdrawn: empty it or refresh it.
