@@ -156,7 +156,7 @@ public sealed class MailTests : IAsyncLifetime
         using var late = new CancellationTokenSource();
         using var one = new StringContent("a");
         var behindTls = http.PostAsync(new Uri($"https://{server.LocalEndpoint}"), one, late.Token);
-        using var silent = await server.AcceptTcpClientAsync();
+        using var firewall = await server.AcceptTcpClientAsync();
         await late.CancelAsync();
         Assert.True(ProviderCalls.IsUnsent(await Assert.ThrowsAnyAsync<OperationCanceledException>(() => behindTls)));
 
