@@ -13,7 +13,7 @@ public sealed class ReferenceTests(DemoHub hub)
     {
         await using var developer = await hub.VisitAsync("developer", phone: false, "en-GB");
         await developer.ReturnAsync(hub.SignIns[1]);
-        await developer.Page.GotoAsync("/api/reference#tag/members/POST/api/me/own/muted");
+        await developer.Page.RunAndWaitForResponseAsync(() => developer.Page.GotoAsync("/api/reference#tag/members/POST/api/me/own/muted"), "**/openapi.json");
         var attempt = developer.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("Test Request.*own.muted") }).First;
         await Expect(attempt).ToBeVisibleAsync();
         await developer.ShootAsync("reference");

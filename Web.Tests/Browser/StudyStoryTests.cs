@@ -30,7 +30,8 @@ public sealed class StudyStoryTests(DemoHub hub)
         await phone.At("work-release").ClickAsync();
         await phone.At("work-withdraw").WaitForAsync();
 
-        await phone.GoAsync(Item);
+        // This reader is an officer. Their list of flags loads last, and must be there before the network goes.
+        await phone.Page.RunAndWaitForResponseAsync(() => phone.GoAsync(Item), static response => response.Url.Contains($"{Item[6..]}/flags", StringComparison.Ordinal));
         await phone.At("study-together").WaitForAsync();
         await Expect(phone.Page.Locator(".prose :is(h2, p, th, td)")).ToHaveTextAsync(
             ["一、怎么算", "（一）工资", "1. 税后", "2. 固定部分", "（二）奖金", "1. 不计入", "每月基数", "比例", "3000 元以下", "0.5%", "二、怎么交", "按月交纳[1]", "[1] 中组发〔2008〕3号"]);
