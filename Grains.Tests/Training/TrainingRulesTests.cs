@@ -41,6 +41,13 @@ public sealed class TrainingRulesTests
     }
 
     [Fact]
+    public void The_hall_code_can_be_typed_with_spaces_and_full_width_digits()
+    {
+        var (secret, now) = (new string('A', 64), DateTimeOffset.UnixEpoch.AddYears(56));
+        Assert.True(ClassRules.IsCode(secret, string.Join(' ', ClassRules.Code(secret, now).Select(static it => (char)(it - '0' + '０'))), now));
+    }
+
+    [Fact]
     public void The_higher_target_needs_183_days_in_post()
     {
         var (end, first) = (new DateOnly(2028, 1, 1), new DateOnly(2026, 7, 2));

@@ -50,7 +50,7 @@ public static class RegistrationNumber
         return Damm(digits) == 0 ? null : Rulebook.NumberCheck;
     }
 
-    private static char Narrow(char c) => c is >= '０' and <= '９' ? (char)(c - '０' + '0') : c;
+    internal static char Narrow(char c) => c is >= '０' and <= '９' ? (char)(c - '０' + '0') : c;
 
     private static int Damm(string digits) => digits.Aggregate(0, (interim, c) => Quasigroup[(interim * 10) + (c - '0')]);
 }

@@ -44,7 +44,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
         : await store.IsPlaced(id, by.Member) != true ? Rulebook.TrainingNoPlace
         : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? Rulebook.TrainingCheckInTime
         : await CountTry(id, by.Member, nth) is { } refusal ? refusal
-        : !ClassRules.IsCode(row.Secret, asked.Code?.Trim(), now) ? Rulebook.TrainingCode
+        : !ClassRules.IsCode(row.Secret, asked.Code, now) ? Rulebook.TrainingCode
         : await Add(row, by.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>

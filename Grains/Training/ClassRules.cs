@@ -82,7 +82,11 @@ public static class ClassRules
     /// <summary>The six digits on the hall's screen (RFC 6238). Every web node derives the same code, and nothing is stored.</summary>
     public static string Code(string secret, DateTimeOffset at) => new Totp(Convert.FromHexString(secret), CodeSeconds, OtpHashMode.Sha256).ComputeTotp(at.UtcDateTime);
 
-    public static bool IsCode(string secret, string? typed, DateTimeOffset now) => typed == Code(secret, now) || typed == Code(secret, now - CodeGrace);
+    public static bool IsCode(string secret, string? typed, DateTimeOffset now)
+    {
+        var digits = string.Concat((typed ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow));
+        return digits == Code(secret, now) || digits == Code(secret, now - CodeGrace);
+    }
 
     /// <summary>The result out of 100, rounded down.</summary>
     public static int Score(QuizQuestion[] questions, string answers) => questions.Zip(answers).Count(static it => it.First.Right == it.Second - '0') * 100 / questions.Length;
