@@ -64,7 +64,7 @@ export default {
     noTarget: 'No target applies to you',
     adjustment: 'Correction after your dispute',
     figure: '{kind} hours, {year}',
-    rule: 'Attend 60% of a session and all of it counts, rounded down to the half hour: up to 4 hours a session and 8 a day. Reading and catching up don’t count.',
+    rule: 'Attend 60% of a session and all of it counts, rounded down to the half hour: up to 4 hours a session and 8 a day. Online courses add the hours set by their organiser. Reading and catching up don’t count.',
     none: {
       lesson: 'Party lessons you attend appear here once they end.',
       themeDay: 'Theme days you attend appear here once they end.',
