@@ -292,6 +292,17 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_decision_never_gives_more_days_than_the_month_has()
+    {
+        var (member, officer, days) = (await _scene.MemberAsync(_scene.Branch), _scene.Editor(_scene.Branch), _month.Last.Day);
+        var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days"))).Result;
+        Assert.Equal(Rulebook.CorrectionFigure, (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days + 1))).Refusal);
+        Assert.Null((await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days))).Refusal);
+        await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
+        Assert.Equal(days, (await Lines.Of(member.Member, _month)).Figures[0].Count);
+    }
+
+    [Fact]
     public async Task A_dispute_that_nobody_answers_in_5_working_days_can_be_taken_one_level_up()
     {
         var member = await _scene.MemberAsync(_scene.Branch);

@@ -118,6 +118,21 @@ public abstract partial class TrainingSuite
     }
 
     [Fact]
+    public async Task A_check_in_added_during_a_dispute_counts_once_and_the_member_is_notified_of_the_answer()
+    {
+        var (id, corrections) = (await OpenAsync(Plan(halfDays: 2), _member), Get<CorrectionService>());
+        Advance(TimeSpan.FromHours(3));
+        var dispute = (await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"))).Result;
+        Assert.Null(await TickAsync(id, _member));
+        var before = await InboxAsync(_member);
+
+        Assert.Null((await corrections.Decide(Secretary, dispute, new DecideCorrection(NewId, true, "已补签", 3))).Refusal);
+
+        Assert.Equal((3, before + 1), ((await HoursAsync()).Hours, await InboxAsync(_member)));
+        Assert.Equal("已补签", Assert.Single(await corrections.AnsweredDisputes(_member.Member, Now.AddDays(-1), default)).Answer);
+    }
+
+    [Fact]
     public async Task Disputed_hours_are_decided_by_an_officer_who_did_not_enter_them_and_go_up_once()
     {
         var id = await OpenAsync(Plan(halfDays: 2), _member);
@@ -128,7 +143,8 @@ public abstract partial class TrainingSuite
         Assert.Equal(Rulebook.CorrectionRunning, (await Dispute()).Refusal);
         Assert.DoesNotContain((await Get<MonthLines>().Of(_member.Member, Month.Of(Calendar.DateOf(Now)))).Figures, static it => it.Count is null);
         Assert.Equal(Rulebook.CorrectionEntered, await Decide(Organiser, first, 3.5));
-        Assert.Equal(Rulebook.CorrectionValue, await Decide(Secretary, first, 3.3));
+        Assert.Equal(Rulebook.CorrectionFigure, await Decide(Secretary, first, 3.3));
+        Assert.Equal(Rulebook.CorrectionFigure, await Decide(Secretary, first, 9_000));
         Assert.Null(await Decide(Secretary, first, 3.5));
         var appeal = (await Dispute()).Result;
         Assert.Equal(Rulebook.CorrectionAbove, await Decide(Secretary, appeal, 4));

@@ -59,7 +59,7 @@ public sealed record WithdrawCorrection(string? RequestId);
 public sealed record DecideCorrection(string? RequestId, [property: JsonRequired] bool Apply, [Optional] string? Answer, [Optional] double? Figure);
 
 /// <summary>A correction that a member asked for; times are Unix milliseconds.</summary>
-/// <param name="Was">The value on record when it was asked for; empty where there was none.</param>
+/// <param name="Was">The value on record when it was asked for (for hours, when it was decided); empty where there was none.</param>
 /// <param name="Wanted">The value as it is to be, in the form that is stored.</param>
 /// <param name="DueAt">When it ought to be decided.</param>
 /// <param name="Answer">What the officer wrote.</param>
@@ -89,7 +89,6 @@ public sealed class CorrectionService(
     IOptions<TransferOptions> holidays) : IFeature, IDueSource, IDesk
 {
     private const int ReasonMost = 500;
-    private const int FigureMost = 10_000;
     private const string Notice = "correction";
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>
     private static readonly TimeSpan Term = TimeSpan.FromDays(15);
@@ -232,9 +231,9 @@ public sealed class CorrectionService(
                 return Rulebook.CorrectionReason;
             }
 
-            if (isFigure && asked.Apply && !IsValue(found.Field, asked.Figure))
+            if (isFigure && asked.Apply && !IsPossible(found, asked.Figure))
             {
-                return Rulebook.CorrectionValue;
+                return Rulebook.CorrectionFigure;
             }
 
             if (found.State != CorrectionState.Open)
@@ -247,7 +246,11 @@ public sealed class CorrectionService(
                 .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
             if (isFigure)
             {
-                return asked.Apply ? changes.Must($"update correction set wanted = {asked.Figure?.ToString(CultureInfo.InvariantCulture)} where id = {id}") : changes;
+                // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
+                var was = hours.ParseFigure(found.About) is var (year, kind)
+                    ? (await hours.Figure(found.MemberId, year, kind)).Hours.ToString(CultureInfo.InvariantCulture) : found.Was;
+                var wanted = asked.Apply ? asked.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
+                return changes.Must($"update correction set was = {was}, wanted = {wanted} where id = {id}").May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
             }
 
             var column = Column(found.Field);
@@ -278,6 +281,11 @@ public sealed class CorrectionService(
         .. (await Query($"where c.member = {member} order by c.filed_at desc, c.id limit {Paging.Most}", cancellation))
             .Select(static one => one with { Member = null, Organisation = null }),
     ];
+
+    /// <summary>The member's disputes that an officer has answered, newest first.</summary>
+    public Task<IReadOnlyList<Correction>> AnsweredDisputes(string member, DateTimeOffset since, CancellationToken cancellation) => Query($"""
+        where c.member = {member} and c.about <> '' and c.state <> 'Withdrawn' and c.decided_at > {since} order by c.decided_at desc, c.id limit {Paging.Default}
+        """, cancellation);
 
     /// <summary>Those of the subtree: open ones by when they are due, or closed ones, newest first.</summary>
     public Task<IReadOnlyList<Correction>> Below(string path, bool open, CancellationToken cancellation)
@@ -331,8 +339,9 @@ public sealed class CorrectionService(
 
     private static bool IsFigure(CorrectionField field) => field is CorrectionField.Figure or CorrectionField.Hours;
 
-    private static bool IsValue(CorrectionField field, double? figure) =>
-        figure is >= 0 and <= FigureMost && (field == CorrectionField.Hours ? HourRules.IsWholeOrHalf(figure.Value) : double.IsInteger(figure.Value));
+    private static bool IsPossible(Correction dispute, double? figure) => figure is >= 0 && (dispute.Field == CorrectionField.Hours
+        ? HourRules.IsWholeOrHalf(figure.Value) && figure <= HourRules.YearCap
+        : double.IsInteger(figure.Value) && figure <= MonthDispute.Maximum(dispute.About));
 
     private static bool IsAbove(Correction correction) => correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
 

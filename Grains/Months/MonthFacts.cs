@@ -141,6 +141,8 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
 internal sealed record MonthDispute(string Member, string About, CorrectionState State, string Was, string Wanted)
 {
     public const char Sign = '/';
+    private const int ColumnsPerDay = 7;
+    private const int MaxCount = 10_000;
 
     public string Month => About.Split(Sign)[0];
 
@@ -150,6 +152,19 @@ internal sealed record MonthDispute(string Member, string About, CorrectionState
 
     /// <summary>What the decision adds to what the hub had counted when it was asked.</summary>
     public long More => long.Parse(Wanted, null) - long.Parse(Was, null);
+
+    /// <summary>The highest value that a decision can give the figure.</summary>
+    public static int Maximum(string about)
+    {
+        var parts = about.Split(Sign);
+        var days = Months.Month.Parse(parts[0])!.Value.Last.Day;
+        return Enum.Parse<MonthFigure>(parts[1]) switch
+        {
+            MonthFigure.Days => days,
+            MonthFigure.Columns => days * ColumnsPerDay,
+            _ => MaxCount,
+        };
+    }
 
     public static string Name(Month month, MonthFigure figure) => $"{month}{Sign}{figure}";
 }

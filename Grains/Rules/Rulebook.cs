@@ -406,6 +406,7 @@ public static class Rulebook
     public static readonly Refusal ImportRegion = new("import.region", "地区代码应为 6 位数字，首位不为 0。", "A region code has six digits, of which the first is not 0.", 400);
     public static readonly Refusal ImportCollides = new("import.collides", "检查之后名册有了变化，与文件冲突；没有导入任何内容，请重新检查。", "The rolls have changed since the check and now conflict with the file. Nothing was imported; please check again.");
     public static readonly Refusal ImportTree = new("import.tree", "检查之后，文件涉及的组织有了变动；没有导入任何内容，请重新检查。", "Organisations in the file have changed since the check. Nothing was imported; please check again.");
+    public static readonly Refusal CorrectionFigure = new("correction.figure", "这个数字超出了可能的范围，或格式不对：次数填整数，学时以 0.5 为单位。", "This figure is out of range or malformed. Counts are whole numbers, and hours go in steps of 0.5.", 400);
     public static readonly Refusal CorrectionValue = new("correction.value", "更正内容的格式不对，例如手机号应为 11 位。", "The corrected value is malformed: a mobile number, for example, has 11 digits.", 400);
     public static readonly Refusal CorrectionReason = new("correction.reason", "请写明理由，最多 500 个字。", "A reason is needed, at most 500 characters.", 400);
     public static readonly Refusal CorrectionSame = new("correction.same", "更正内容与现在的相同。", "This is already the value on record.");

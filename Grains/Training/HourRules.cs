@@ -29,6 +29,7 @@ public sealed record HourEvent(HourKind Kind, string Id, string Title, DateTimeO
 public static class HourRules
 {
     public const int MemberTarget = 32;
+    internal const double YearCap = 366 * DayCap;
     private const int OfficerDays = 183;
     private const int AttendancePercent = 60;
     private const double SessionCap = 4;

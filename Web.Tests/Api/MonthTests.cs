@@ -28,6 +28,7 @@ public sealed class MonthTests(HubServer hub) : IClassFixture<HubServer>
 
         Assert.Contains("month.look", (await member.GetAsync("/api/me/looks")).Json.GetProperty("looks").EnumerateArray().Select(static it => it.GetProperty("action").GetString()));
         (await officer.PostAsync($"/api/corrections/{id}/decide", """{"requestId":"r-decide","apply":true,"figure":9,"answer":"那几天手机没有信号"}""")).Expect(HttpStatusCode.OK);
+        Assert.Contains("disputeAnswered", (await member.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
         Assert.Equal(9, (await member.GetAsync("/api/me/month")).Json.GetProperty("figures")[0].GetProperty("count").GetInt32());
 
         // Once it is settled, the line is closed again.

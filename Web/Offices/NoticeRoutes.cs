@@ -1,3 +1,4 @@
+using Grains.Corrections;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
@@ -21,7 +22,8 @@ public sealed class NoticeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/me/notices", Read);
 
     private static async Task<Answer<NoticesView>> Read(
-        Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, TimeProvider clock, CancellationToken cancellation)
+        Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
+        TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
         NoticeView[] views =
@@ -35,6 +37,8 @@ public sealed class NoticeRoutes : IRoutes
                 new NoticeView(NoticeKind.Suggestion, it.Id, "", "", it.At) { Name = it.AuthorName }),
             .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
                 new NoticeView(NoticeKind.SuggestionAnswered, it.Id, "", "", it.AnsweredAt!.Value) { Name = it.OwnerName }),
+            .. (await corrections.AnsweredDisputes(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.DisputeAnswered, it.Id, "", "", it.DecidedAt!.Value.Moment()) { Name = it.DecidedBy, Why = it.Answer }),
             .. (await notices.Terms(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
@@ -84,7 +88,7 @@ public enum NoticeKind
     /// <summary>Somebody answered the member in a chat or gathering.</summary>
     Answer,
     Mention,
-    BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered,
+    BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered, DisputeAnswered,
     /// <summary>A notice was put on top of a chat.</summary>
     Announcement,
     /// <summary>A gathering opens soon.</summary>
@@ -131,6 +135,6 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
     /// <summary>Of a hidden message.</summary>
     public VerdictState? Verdict { get; init; }
 
-    /// <summary>Why it was hidden.</summary>
+    /// <summary>Why it was hidden, or the answer to a dispute.</summary>
     public string? Why { get; init; }
 }

@@ -43,6 +43,7 @@ const links: typeof paths = {
   hidden: (it) => talkPath(placeOf(it)),
   bestLesson: (it) => talkPath(it.id),
   lessonWithdrawn: (it) => talkPath(it.id),
+  disputeAnswered: () => '/me/month',
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',
 }
@@ -60,7 +61,10 @@ async function tell() {
 const look = () => void tell().catch(() => undefined)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
-useLiveRead(['me', 'moderation', 'answered', 'lesson', 'suggestion', 'training'], () => void load())
+useLiveRead(
+  ['me', 'moderation', 'answered', 'lesson', 'suggestion', 'training', 'correction'],
+  () => void load(),
+)
 
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
@@ -71,6 +75,7 @@ function lineOf(it: NoticeLine): string {
   if (it.kind !== 'term')
     return t(`notices.${it.kind}`, {
       name: it.name,
+      why: it.why,
       title: it.title,
       time: it.opensAt ? dayClock(it.opensAt) : '',
     })

@@ -72,6 +72,7 @@ const words: typeof zh = {
   lessonWithdrawn: 'Your lesson “{title}” was withdrawn',
   suggestion: '{name} sent you a suggestion',
   suggestionAnswered: '{name} answered a suggestion that you made or follow',
+  disputeAnswered: '{name} answered your dispute about your study record: {why}',
   mention: '{name} mentioned you in “{title}”',
   announcement: '{name} put up a notice in “{title}”',
   meeting: '“{title}” opens soon, at {time}',

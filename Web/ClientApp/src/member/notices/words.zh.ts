@@ -61,6 +61,7 @@ export default {
   lessonWithdrawn: '你的微党课“{title}”已被撤回',
   suggestion: '{name}向你提了一条建议',
   suggestionAnswered: '{name}答复了你提出或关注的建议',
+  disputeAnswered: '{name}答复了你对学习记录的异议：{why}',
   mention: '{name}在“{title}”提到了你',
   announcement: '{name}在“{title}”发了公告',
   meeting: '“{title}”即将开始，{time}',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { decideCorrection, readDisputed, type Correction } from '@/member/data/api'
 import HourEvents from '@/member/training/HourEvents.vue'
 import { get } from '@/shared/api/http'
@@ -18,7 +18,9 @@ const { t } = useFormat()
 const line = shallowRef<MonthLine>()
 const hours = shallowRef<HourFigure>()
 const fault = ref<Refusal>()
-const figure = ref(Number(props.item.was))
+const current = computed(() => hours.value?.hours ?? Number(props.item.was))
+const figure = ref(current.value)
+watch(current, (value) => (figure.value = value))
 const answer = ref('')
 const others = computed(() =>
   line.value?.figures.filter((it) => !props.item.about.toLowerCase().endsWith(`/${it.figure}`)),
@@ -33,7 +35,7 @@ onMounted(async () => {
   }
 })
 async function decide(requestId: string) {
-  const apply = figure.value !== Number(props.item.was)
+  const apply = figure.value !== current.value
   await decideCorrection(props.item.id, requestId, apply, answer.value, apply ? figure.value : undefined)
   emit('decided')
 }
@@ -42,7 +44,7 @@ async function decide(requestId: string) {
 <template>
   <FormSheet
     :title="title"
-    :confirm="t(figure === Number(item.was) ? 'data.desk.keep' : 'data.desk.apply')"
+    :confirm="t(figure === current ? 'data.desk.keep' : 'data.desk.apply')"
     testid="ask-confirm"
     :fault="fault"
     :run="decide"
