@@ -38,7 +38,7 @@ public sealed class NoticeRoutes : IRoutes
             .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
                 new NoticeView(NoticeKind.SuggestionAnswered, it.Id, "", "", it.AnsweredAt!.Value) { Name = it.OwnerName }),
             .. (await corrections.AnsweredDisputes(member, since, cancellation)).Select(static it =>
-                new NoticeView(NoticeKind.DisputeAnswered, it.Id, "", "", it.DecidedAt!.Value.Moment()) { Name = it.DecidedBy, Why = it.Answer }),
+                new NoticeView(NoticeKind.DisputeAnswered, it.Id, "", "", DateTimeOffset.FromUnixTimeMilliseconds(it.DecidedAt!.Value)) { Name = it.DecidedBy, Why = it.Answer }),
             .. (await notices.Terms(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
