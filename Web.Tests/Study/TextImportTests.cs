@@ -156,5 +156,9 @@ public sealed class TextImportTests
         Assert.Null(SmallPicture.From(Pictures.Png(30_000, 30_000)));
     }
 
+    [Fact]
+    public async Task An_exponent_does_not_become_another_digit() =>
+        Assert.Equal("面积 10³ m²[1]", (await ImportAsync("<p>面积 10<sup>3</sup> m<sup>2</sup><sup>[1]</sup></p>"u8.ToArray())).Body);
+
     private static Task<ImportedText> ImportAsync(byte[] file) => TextImport.Read(file, null, default).Finish(static _ => Task.FromResult("p-1"));
 }

@@ -126,7 +126,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
                     break;
                 case IElement element when Keeps(element):
                     var strong = Css(element, "font-weight") is { } weight ? weight is "bold" or "600" or "700" : style.Strong || element.LocalName is "b" or "strong";
-                    Element(element, style with { Strong = strong }, depth + 1);
+                    Element(element, style with { Strong = strong, Superscript = style.Superscript || element.LocalName == "sup" }, depth + 1);
                     break;
             }
         }

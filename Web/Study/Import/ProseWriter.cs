@@ -7,7 +7,7 @@ using Grains.Text;
 namespace Web.Study.Import;
 
 /// <summary>How a run of words is shown.</summary>
-internal readonly record struct RunStyle(bool Strong = false, string? Link = null);
+internal readonly record struct RunStyle(bool Strong = false, string? Link = null, bool Superscript = false);
 
 /// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
 internal sealed partial class ProseWriter
@@ -60,6 +60,13 @@ internal sealed partial class ProseWriter
     public void Write(string words, RunStyle style = default)
     {
         words = Blanks().Replace(words, " ");
+        if (style.Superscript)
+        {
+            // 10³ must not become 103. A reference such as [1] reads the same on the line.
+            words = words.All(static it => it is '-' or (>= '0' and <= '9')) ? string.Concat(words.Select(static it => it == '-' ? '⁻' : "⁰¹²³⁴⁵⁶⁷⁸⁹"[it - '0'])) : words;
+            style = style with { Superscript = false };
+        }
+
         Count(words.AsSpan().Trim().Length);
         // Word splits a sentence into runs wherever it was once edited.
         if (_runs.Count > 0 && _runs[^1].Style == style)

@@ -127,7 +127,7 @@ internal sealed class WordReader
             return;
         }
 
-        Content(run, style with { Strong = IsOn("b"), Link = style.Link ?? FieldLink(run) });
+        Content(run, style with { Strong = IsOn("b"), Link = style.Link ?? FieldLink(run), Superscript = own.Val("vertAlign") == "superscript" });
 
         bool IsOn(string name) => Array.Find(properties, it => it.Child(name) is not null).IsOn(name);
     }
