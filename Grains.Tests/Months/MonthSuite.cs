@@ -292,6 +292,17 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Attendance_that_was_granted_in_a_dispute_counts_once_when_the_list_arrives_late()
+    {
+        var (member, held) = (await _scene.MemberAsync(_scene.Branch), hub.Clock.Now());
+        hub.Clock.Advance(_month.FreezesAt(_calendar) - held - TimeSpan.FromHours(12));
+        var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/attended"))).Result;
+        Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
+        await SessionAsync(member, came: true, at: held);
+        Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
+    }
+
+    [Fact]
     public async Task A_decision_never_gives_more_days_than_the_month_has()
     {
         var (member, officer, days) = (await _scene.MemberAsync(_scene.Branch), _scene.Editor(_scene.Branch), _month.Last.Day);

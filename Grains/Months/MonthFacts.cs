@@ -66,8 +66,9 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
 
     /// <summary>What a decision about a disputed figure adds to the facts, and which figures are still in dispute.</summary>
     internal async Task<ILookup<string, MonthDispute>> Disputes(string[] members, CancellationToken cancellation) => (await database.Query<MonthDispute>($"""
-        select member, about, state, was, wanted from correction where member in {members} and field = {CorrectionField.Figure} order by member, filed_at, id
-        """, cancellation)).Where(static it => it.State is CorrectionState.Open or CorrectionState.Applied).ToLookup(static it => it.Member);
+        select member, about, state, was, wanted, filed_at from correction where member in {members} and field = {CorrectionField.Figure} order by member, filed_at, id
+        """, cancellation)).Where(static it => it.State is CorrectionState.Open or CorrectionState.Applied)
+        .Select(it => it with { AfterMonthEnd = calendar.DateOf(it.FiledAt) > Month.Parse(it.Month)?.Last }).ToLookup(static it => it.Member);
 
     /// <summary>What stands behind a figure, the latest first. For the member's own eyes.</summary>
     public Task<IReadOnlyList<MonthEvent>> Events(string member, Month month, MonthFigure figure, CancellationToken cancellation = default)
@@ -140,7 +141,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
 
 /// <summary>A disputed figure: <paramref name="About"/> is the month and the figure, such as <c>2026-10/Days</c>.</summary>
 [method: ExplicitConstructor]
-internal sealed record MonthDispute(string Member, string About, CorrectionState State, string Was, string Wanted)
+internal sealed record MonthDispute(string Member, string About, CorrectionState State, string Was, string Wanted, DateTimeOffset FiledAt)
 {
     public const char Sign = '/';
     private const int ColumnsPerDay = 7;
@@ -152,8 +153,17 @@ internal sealed record MonthDispute(string Member, string About, CorrectionState
 
     public bool IsOpen => State == CorrectionState.Open;
 
-    /// <summary>What the decision adds to what the hub had counted when it was asked.</summary>
-    public long More => long.Parse(Wanted, null) - long.Parse(Was, null);
+    public bool AfterMonthEnd { get; init; }
+
+    /// <summary>
+    /// The figure after this decision. During the month, the decision is a difference and counting goes on. After the month, a fact
+    /// that still arrives is usually the one the member was missing, so it must not count a second time.
+    /// </summary>
+    public long Apply(long counted)
+    {
+        var (was, wanted) = (long.Parse(Was, null), long.Parse(Wanted, null));
+        return Math.Clamp(AfterMonthEnd && wanted > was ? Math.Max(counted, wanted) : counted + wanted - was, 0, Maximum(About));
+    }
 
     /// <summary>The highest value that a decision can give the figure.</summary>
     public static int Maximum(string about)

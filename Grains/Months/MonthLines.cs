@@ -85,9 +85,8 @@ public sealed class MonthLines(HubDatabase database, MonthFacts facts, HubCalend
             }
             else
             {
-                // The facts can change after a decision, and the sum must still be possible.
                 var counted = figures.Sum(row => row[(int)it.Figure] ?? 0);
-                figures[^1][(int)it.Figure] += Math.Clamp(counted + it.More, 0, MonthDispute.Maximum(it.About)) - counted;
+                figures[^1][(int)it.Figure] += it.Apply(counted) - counted;
             }
         }
     }
