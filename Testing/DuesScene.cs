@@ -53,7 +53,7 @@ public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
     /// <summary>A day, or a day and a time, in China.</summary>
     public void SetClock(string time) => clock.Advance(new DateTimeOffset(DateTime.Parse(time, CultureInfo.InvariantCulture), TimeSpan.FromHours(8)) - clock.GetUtcNow());
 
-    /// <summary>Sets the clock and bills what is due by then.</summary>
+    /// <summary>Sets the clock and runs the billing.</summary>
     public Task OnAsync(string time)
     {
         SetClock(time);
