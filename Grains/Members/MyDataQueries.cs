@@ -140,7 +140,7 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select t.title, r.at, r.worth, r.gone, m.body from reflection r join message m on m.gathering = r.item and m.seq = r.seq
             join study_item i on i.id = r.item join study_text t on t.item = i.id and t.version = i.version where r.member = @Member order by r.nth
             """),
-        new("reading", "阅读时间", ["reading"], """
+        new("reading", "阅读时间", ["reading", "reading_progress"], """
             select r.day, coalesce(t.title, (select l.title from lesson l where l.id = r.item and l.withdrawn_at is null)) as title, r.read_ms / 1000 as read_seconds, r.heard_ms / 1000 as heard_seconds
             from reading r left join study_item i on i.id = r.item left join study_text t on t.item = i.id and t.version = i.version
             where r.member = @Member order by r.day, r.nth
