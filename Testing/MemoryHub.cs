@@ -224,6 +224,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
     public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) =>
         Read<RosterLine>(() => _gatherings[charter.Id].Roster ??= [.. Members]);
 
+    public Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Marks);
     public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) => Read(() => _gatherings[gathering].Excuses);
 

@@ -15,6 +15,9 @@ public static class NoticeKinds
     /// <summary>A message of the member's own was hidden, or an appeal for it decided. Id: the gathering.</summary>
     public const string Moderation = "moderation";
 
+    /// <summary>The gist of an agenda item was changed. Id: the gathering.</summary>
+    public const string Gist = "gist";
+
     /// <summary>Somebody has answered the member or mentioned them. Id: the chat, gathering or study item.</summary>
     public const string Answered = "answered";
 

@@ -56,8 +56,20 @@ public sealed record RosterLine(
     [Id(7)]
     public bool Granted { get; init; }
 
+    /// <summary>现场: in the hall, until marked 离场.</summary>
+    [Id(8)]
+    public bool OnSite { get; init; }
+
     /// <summary>What rights are asked for: whoever stands on the roster has it as home here.</summary>
     internal Belonging Belonging => new(Category, Relation, Granted: Granted);
+}
+
+internal sealed record Newcomer(RosterLine Line) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
+        insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
+        values ({gathering}, {Line.Member}, {Line.Name}, {Line.Unit}, {Line.Category}, {Line.Relation}, 0, 0)
+        """);
 }
 
 /// <summary>A member came in or went out (union over devices): append-only, intervals are read from the pairs.</summary>
@@ -110,7 +122,7 @@ public sealed record RosterStatus(
 /// <param name="Expected">应到</param>
 /// <param name="Present">实到: came in at least once.</param>
 /// <param name="Excused">请假</param>
-/// <param name="Inside">Connected now, guests and observers included.</param>
+/// <param name="Inside">Connected or 现场 now, with guests and without 列席.</param>
 [GenerateSerializer, Immutable, Alias("counts")]
 public sealed record Counts(
     [property: Id(0)] int Expected,
@@ -135,7 +147,8 @@ internal sealed partial class Room
             return RefuseOrder(enter.By);
         }
 
-        var guest = officer || Rights.Instructs(enter.By, Charter.NodePath);
+        var records = enter.By.Member == Proceedings.Recorder?.Member;
+        var guest = officer || records || Rights.Instructs(enter.By, Charter.NodePath);
         var who = Attendance.Find(enter.By.Member) ?? (guest ? Attendance.Observer(enter.By) : null);
         if (who is null || (who.Line is null && !guest))
         {
@@ -148,6 +161,11 @@ internal sealed partial class Room
         }
 
         var leads = enter.By.Member == Charter.Summoner || RosterScope.KeepsAttendance(Charter, enter.By);
+        if (who.Line is null && !leads && !records)
+        {
+            SitIn(enter.By, draft);
+        }
+
         if ((leads || !enter.Watching) && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark)
         {
             draft.Add(mark);
@@ -163,6 +181,17 @@ internal sealed partial class Room
             WhyMuted = muted?.Why,
         };
         return Done with { At = draft.At, Entrance = entrance };
+    }
+
+    /// <summary>Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.</summary>
+    public void Admit(RosterLine line, Draft draft)
+    {
+        if (Attendance.Find(line.Member) is null)
+        {
+            Attendance.Load([line]);
+            Names = null;
+            draft.Add(new Newcomer(line));
+        }
     }
 
     internal RoomAnswer DecideExit(Exit exit, Draft draft)
@@ -238,5 +267,7 @@ public static class AttendanceActions
 {
     public const string Excuse = "attendance.excuse";
     public const string Export = "attendance.export";
+    public const string OffSite = "attendance.off-site";
+    public const string OnSite = "attendance.on-site";
     public const string WithdrawExcuse = "attendance.withdraw-excuse";
 }

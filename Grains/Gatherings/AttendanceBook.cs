@@ -14,11 +14,11 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     private int _expected, _present, _excused, _inside, _eligible, _eligibleInside;
     public Counts Counts => new(_expected, _present, _excused, _inside, _eligible, _eligibleInside);
     public IReadOnlyCollection<Attendee> People => _people.Values;
-    /// <summary>How many of those who get points are inside.</summary>
-    public int EarnersInside { get; private set; }
+    /// <summary>How many Party members of the roster are inside.</summary>
+    public int MembersInside { get; private set; }
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
 
-    /// <summary>Sets the frozen roster; once, before anything else.</summary>
+    /// <summary>Adds roster lines of people the room has not seen yet.</summary>
     public void Load(IReadOnlyList<RosterLine> lines)
     {
         foreach (var line in lines)
@@ -35,6 +35,21 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         var observer = new Attendee(actor.Member, actor.Name, line: null);
         _people[actor.Member] = observer;
         return observer;
+    }
+
+    public void SitIn(NamedPerson observer)
+    {
+        var who = Find(observer.Member) ?? (_people[observer.Member] = new Attendee(observer.Member, observer.Name, line: null));
+        _inside -= who is { Inside: true, SitsIn: false } ? 1 : 0;
+        who.SitsIn = true;
+    }
+
+    /// <summary>Sets or clears 现场. Answers the mark to commit if an interval opens or ends.</summary>
+    public AttendanceMark? SetOnSite(Attendee who, bool on, DateTimeOffset now)
+    {
+        (who.OnSite, who.Lost) = (on, null);
+        Touch(who.Member);
+        return Mark(who, inside: on || who.Connected, now);
     }
 
     public void Apply(AttendanceMark mark)
@@ -76,6 +91,12 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
             return null;
         }
 
+        who.LastSeen = now;
+        if (who.OnSite)
+        {
+            return null;
+        }
+
         if (lost)
         {
             who.Lost ??= (now, now + RoomLimits.Linger);
@@ -92,7 +113,8 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         {
             if (who.RemoveNode(node) && !who.Connected && who.Inside)
             {
-                who.Lost ??= (now, now + RoomLimits.Linger);
+                who.LastSeen = now;
+                who.Lost ??= who.OnSite ? null : (now, now + RoomLimits.Linger);
             }
         }
     }
@@ -102,7 +124,8 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     {
         foreach (var who in _people.Values.Where(w => w.Inside))
         {
-            who.Lost = (alive, until);
+            who.LastSeen = alive;
+            who.Lost = who.OnSite ? null : (alive, until);
         }
     }
 
@@ -153,9 +176,9 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     private void Recount(Attendee who, bool wasInside, Presence was)
     {
         var step = who.Inside == wasInside ? 0 : who.Inside ? 1 : -1;
-        _inside += step;
+        _inside += who.SitsIn ? 0 : step;
         _eligibleInside += who.Eligible ? step : 0;
-        EarnersInside += who.Earns ? step : 0;
+        MembersInside += who.IsPartyMember ? step : 0;
         if (who.Expected && was != who.Presence)
         {
             _present += (who.Presence == Presence.Present ? 1 : 0) - (was == Presence.Present ? 1 : 0);

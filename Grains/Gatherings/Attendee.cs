@@ -13,12 +13,19 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
     public RosterLine? Line => line;
     public bool Expected => line is { Expected: true };
     public bool Eligible => line is { Eligible: true };
+    public bool IsPartyMember => line is not null && Rights.IsPartyMember(line.Category);
     /// <summary>Of those who get points at all: guests, observers and seat holders do not.</summary>
     public bool Earns { get; } = line is not null && Rights.Ask(line.Belonging, Right.EarnPoints) is null && (!inLifeGroup || Rights.IsPartyMember(line.Category));
 
     /// <summary>An interval is open: a device is here, or was lost a moment ago.</summary>
     public bool Inside { get; private set; }
     public bool Connected => _devices.Count > 0;
+    /// <summary>现场: in the hall. This keeps the interval open without a device.</summary>
+    public bool OnSite { get; set; } = line is { OnSite: true };
+    /// <summary>列席: no count includes them.</summary>
+    public bool SitsIn { get; set; }
+    /// <summary>When a device of theirs last went away.</summary>
+    public DateTimeOffset? LastSeen { get; set; }
     public DateTimeOffset? FirstIn { get; private set; }
     public Excuse? Excuse { get; set; }
     public int Messages { get; set; }
@@ -38,6 +45,7 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
         {
             Inside = true;
             _since = mark.At;
+            LastSeen = OnSite ? LastSeen : null;
             FirstIn ??= mark.At;
         }
         else if (!mark.Inside && Inside)
@@ -45,6 +53,7 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
             Inside = false;
             _before += mark.At - _since;
             Lost = null;
+            LastSeen ??= mark.At;
             _devices.Clear();
         }
     }
@@ -54,5 +63,5 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
         Inside ? _before + ((Lost?.At ?? now) - _since) : _before;
 
     public RosterStatus ToStatus(DateTimeOffset now) => new(
-        line!, Presence, Inside, FirstIn, (int)TimeInside(now).TotalSeconds, Messages, Excuse?.Reason) { RemindedAt = RemindedAt };
+        line! with { OnSite = OnSite }, Presence, Inside, FirstIn, (int)TimeInside(now).TotalSeconds, Messages, Excuse?.Reason) { RemindedAt = RemindedAt };
 }

@@ -43,6 +43,9 @@ public sealed record Entry(
     [property: Id(23)] FileRef? File = null,
     [property: Id(24)] bool GoodDeed = false)
 {
+    [Id(25)]
+    public Proceedings? Proceedings { get; init; }
+
     /// <summary>Who was muted is for that member and the officers.</summary>
     public bool IsDiscreet => Kind is EntryKind.Muted or EntryKind.Unmuted;
 
@@ -85,6 +88,7 @@ public enum EntryKind
     Unmuted,
     SlowMode,
     Reactions,
+    /// <summary>Noted without a vote (未经表决), under the agenda item in the value.</summary>
     Decision,
     Extended,
     /// <summary>Five minutes are left.</summary>
@@ -123,6 +127,8 @@ public enum EntryKind
     PostingRules,
     /// <summary>The author changed the text of the message in the target.</summary>
     Edited,
+    /// <summary>The agenda, the current item, the chair, the 记录人 or the 列席 changed.</summary>
+    Proceedings,
 }
 
 /// <summary>A picture by reference: uploaded before, served to those entitled at <c>/api/media/{id}</c>.</summary>

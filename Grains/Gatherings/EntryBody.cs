@@ -11,12 +11,12 @@ namespace Grains.Gatherings;
 internal sealed record EntryBody(
     string? AuthorName, string? Subject, string? Text, PictureRef? Picture, long? Value, ReactionCount[]? Counters,
     PollForm? Poll = null, int[]? Tally = null, Quote? Quote = null, ClipRef? Clip = null, string? Why = null,
-    FileRef? File = null, bool? GoodDeed = null)
+    FileRef? File = null, bool? GoodDeed = null, Proceedings? Proceedings = null)
 {
     public static string Write(Entry entry) => JsonSerializer.Serialize(
         new EntryBody(
             entry.AuthorName, entry.Subject, entry.Text, entry.Picture, entry.Value, entry.Counters, entry.Poll, entry.Tally, entry.Quote,
-            entry.Clip, entry.Why, entry.File, entry.GoodDeed ? true : null),
+            entry.Clip, entry.Why, entry.File, entry.GoodDeed ? true : null, entry.Proceedings),
         StoredJson.Compact.EntryBody);
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
@@ -27,6 +27,7 @@ internal sealed record EntryBody(
 [JsonSerializable(typeof(MinutesBody))]
 [JsonSerializable(typeof(ConsultationBody))]
 [JsonSerializable(typeof(PollForm))]
+[JsonSerializable(typeof(Proceedings))]
 [JsonSerializable(typeof(int[]))]
 internal sealed partial class StoredJson : JsonSerializerContext
 {

@@ -14,18 +14,18 @@ public sealed class GatheringDesk(HubDatabase database) : IFeature, IDesk
         // Minutes are signed by those who met; those above may, but are not waited for.
         string[] own = [.. officer.Offices.Select(static o => o.Path).Where(path => Rights.AskOfficer(officer, path) is null)];
         var minutes = await database.Query<Row>($"""
-            select id, topic, node_path as path, summoner, closed_at as at from gathering
+            select id, type, topic, node_path as path, summoner, closed_at as at from gathering
             where node_path in {own} and state = 'Closed' order by closed_at, id limit {Paging.Most}
             """, cancellation);
         var flagged = await database.Query<Row>($"""
-            select g.id, g.topic, g.node_path as path, g.summoner, w.at
+            select g.id, g.type, g.topic, g.node_path as path, g.summoner, w.at
             from ({Judged(officer.Member)}) w
             join gathering g on g.id = w.gathering
             where g.summoner = {officer.Member} or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
             order by w.at, g.id limit {Paging.Most}
             """, cancellation);
-        return minutes.Select(static it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, null))
-            .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Path, it.Summoner, officer)).Select(static it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, null)));
+        return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(static it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, null))
+            .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(static it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, null)));
     }
 
     /// <summary>Where flags or appeals wait, and since when. An appeal waits for another officer than the one who hid the message.</summary>
@@ -41,5 +41,5 @@ public sealed class GatheringDesk(HubDatabase database) : IFeature, IDesk
         """;
 
     [method: ExplicitConstructor]
-    private sealed record Row(string Id, string Topic, string Path, string Summoner, DateTimeOffset At);
+    private sealed record Row(string Id, GatheringType Type, string Topic, string Path, string Summoner, DateTimeOffset At);
 }

@@ -11,14 +11,14 @@ internal sealed partial class GatheringGrain
     // A device's clock may be behind while its owner means "now".
     private static readonly TimeSpan OpensAtSlack = TimeSpan.FromMinutes(5);
 
-    public async Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length)
+    public async Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null)
     {
         if (_dropped)
         {
             return new SummonAnswer(Rulebook.Overtaken, null);
         }
 
-        var asked = charter with
+        var asked = charter.ByKind() with
         {
             Topic = PlainText.Clean(charter.Topic),
             OpensAt = charter.OpensAt.WholeMilliseconds(),
@@ -32,7 +32,7 @@ internal sealed partial class GatheringGrain
 
         if (_room is null)
         {
-            var terms = new GatheringTerms(GatheringState.Planned, null, asked.OpensAt + length, null, 0);
+            var terms = new GatheringTerms(GatheringState.Planned, null, asked.OpensAt + length, null, 0) { Proceedings = plan ?? Proceedings.None };
             await store.Create(asked, terms, Guid.NewGuid().ToString("N")[..8], CancellationToken.None);
             await Load((await store.Take(Id, CancellationToken.None))!, CancellationToken.None);
         }
@@ -91,7 +91,7 @@ internal sealed partial class GatheringGrain
     private Refusal? AskSummon(Actor by, GatheringCharter asked, TimeSpan length)
     {
         var now = clock.Now();
-        return Rights.AskSummon(by, asked.NodePath)
+        return RosterScope.AskCall(asked, by)
             ?? (asked.Id != Id || !IsGatheringId(Id) ? Rulebook.GatheringId
             : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? Rulebook.TopicMissing
             : length < ShortestLength || length > RoomLimits.LongestLength ? Rulebook.LengthOutOfRange

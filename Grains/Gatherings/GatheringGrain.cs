@@ -53,7 +53,13 @@ internal sealed partial class GatheringGrain(
         }
 
         await ReadWithheld(room, commands);
+        var newcomers = await Newcomers(room, commands);
         var draft = room.Begin(Now, node);
+        foreach (var line in newcomers)
+        {
+            room.Admit(line, draft);
+        }
+
         var answers = Array.ConvertAll(commands, command => room.Decide(command, draft));
         return await Commit(draft) is { } refusal
             ? [.. answers.Select(a => a.Refusal is null ? new RoomAnswer(refusal, ClientId: a.ClientId) : a)]
@@ -191,6 +197,18 @@ internal sealed partial class GatheringGrain(
         }
 
         async Task<Entry?> One(long seq) => (await store.Entries(Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
+    }
+
+    // A 联合活动 lists members as they come.
+    private async ValueTask<IReadOnlyList<RosterLine>> Newcomers(Room room, RoomCommand[] commands)
+    {
+        if (room is not { IsOpen: true, Charter.Type: GatheringType.JointActivity })
+        {
+            return [];
+        }
+
+        string[] unknown = [.. commands.Where(it => it is Enter or CheckIn && room.Attendance.Find(it.By.Member) is null).Select(static it => it.By.Member)];
+        return unknown.Length == 0 ? [] : await store.Newcomers(Id, unknown, CancellationToken.None);
     }
 
     private async Task<Refusal?> Open(Room room)

@@ -44,7 +44,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         string member, GatheringScope scope, int? count = null, CancellationToken cancellation = default)
     {
         // What is over is frozen: the member's own lines lead straight to it.
-        Sql own = $"g.id in (select r.gathering from roster_line r where r.member = {member})";
+        Sql own = $"g.id in (select r.gathering from roster_line r where r.member = {member} union select id from gathering where recorder = {member})";
         return List(scope, scope == GatheringScope.Recent ? own : Covers(member), count, cancellation);
     }
 
@@ -64,6 +64,16 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
             from gathering g left join roster_line r on r.gathering = g.id and r.member = {member}
             where g.id in {gatherings}
             """, cancellation);
+
+    /// <summary>Which of the members are invited to a gathering that spans units, and whether they are expected.</summary>
+    public async Task<Dictionary<string, bool>> Invited(string gathering, string[] members, CancellationToken cancellation = default) =>
+        (await database.Query<(string Member, long Expected)>($"""
+            select member, expected from (
+                select m.id as member, coalesce(r.expected, {Rosters.Invitation}) as expected
+                from gathering g join member m on m.id in {members} left join roster_line r on r.gathering = g.id and r.member = m.id
+                where g.id = {gathering}) asked
+            where expected is not null
+            """, cancellation)).ToDictionary(static row => row.Member, static row => row.Expected == 1, StringComparer.Ordinal);
 
     /// <summary>How many of each frozen roster may vote.</summary>
     public async Task<IReadOnlyDictionary<string, int>> Eligible(string[] gatherings, CancellationToken cancellation = default) =>
@@ -87,6 +97,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         .. (await database.Query<SummaryRow>($"""
             select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
                 g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
+                g.place, g.guests, g.proceedings, g.chaired,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
                     select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1)) as present,
@@ -102,22 +113,31 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
     private static Sql Covers(string member) => $"""
         (
             (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id and r.member = {member}))
-            or (g.frozen = 0 and exists (
+            or g.recorder = {member}
+            or ({SpansUnits} and exists (select 1 from member m where m.id = {member} and {Rosters.Invitation} is not null))
+            or (g.frozen = 0 and {OfCommittee} and exists (
+                select 1 from office o where o.member = {member} and o.node = g.node and {Rosters.CommitteePost} and {Rosters.Held($"g.opens_at")}))
+            or (g.frozen = 0 and not ({OfCommittee} or {SpansUnits}) and exists (
                 select 1 from member m join node n on n.id = m.node
                 where m.id = {member} and n.dissolved_at is null
                     and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
                         and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
                     and (m.category in ('Full', 'Probationary', 'Disciplined')
                         or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
-            or (g.frozen = 0 and exists (
+            or (g.frozen = 0 and not ({OfCommittee} or {SpansUnits}) and exists (
                 select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
                 where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
                     and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
                         and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
+                    and (s.kind <> 'Seat' or g.type in ('Flash', 'Lesson', 'ThemeDay'))
                     and (s.kind in ('Seat', 'Life') or m.category in ('Full', 'Probationary', 'Disciplined')
                         or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
         )
         """;
+
+    private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
+
+    private static Sql SpansUnits => $"g.type in ('Secretaries', 'JointActivity')";
 
     private sealed class SummaryRow : GatheringData
     {

@@ -10,7 +10,7 @@ internal class GatheringData
     public const string Columns = """
         g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
         g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
-        g.fence, g.alive_at, g.clock_set, g.sms, g.emergency
+        g.fence, g.alive_at, g.clock_set, g.sms, g.emergency, g.place, g.guests, g.proceedings, g.chaired
         """;
 
     public string Id { get; set; } = "";
@@ -37,14 +37,21 @@ internal class GatheringData
     public long ClockSet { get; set; }
     public bool Sms { get; set; }
     public string Emergency { get; set; } = "";
+    public string Place { get; set; } = "";
+    public bool Guests { get; set; }
+    public string? Proceedings { get; set; }
+    public bool Chaired { get; set; }
 
     public GatheringCharter Charter => new(
         Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)
     {
-        Sms = Sms, Emergency = Emergency.Length > 0 ? Enum.Parse<Emergency>(Emergency) : null,
+        Sms = Sms, Emergency = Emergency.Length > 0 ? Enum.Parse<Emergency>(Emergency) : null, Place = Place, Guests = Guests,
     };
 
-    public GatheringTerms Terms => new(State, OpenedAt, ClosesAt, ClosedAt, SlowSeconds) { ClockSet = TimeSpan.FromMilliseconds(ClockSet) };
+    public GatheringTerms Terms => new(State, OpenedAt, ClosesAt, ClosedAt, SlowSeconds)
+    {
+        ClockSet = TimeSpan.FromMilliseconds(ClockSet), Proceedings = Gatherings.Proceedings.Parse(Proceedings), Chaired = Chaired,
+    };
 }
 
 [method: ExplicitConstructor]
@@ -59,7 +66,10 @@ internal sealed record EntryRow(long Seq, EntryKind Kind, DateTimeOffset At, str
             var body = EntryBody.Read(Body);
             return new Entry(
                 Seq, Kind, At, Author, body.AuthorName, ClientId, Target, body.Subject, body.Text, body.Picture, body.Value, body.Counters,
-                body.Quote, body.Clip, Poll: body.Poll, Tally: body.Tally, Why: body.Why, File: body.File, GoodDeed: body.GoodDeed ?? false);
+                body.Quote, body.Clip, Poll: body.Poll, Tally: body.Tally, Why: body.Why, File: body.File, GoodDeed: body.GoodDeed ?? false)
+            {
+                Proceedings = body.Proceedings,
+            };
         }
     }
 }

@@ -1,27 +1,39 @@
+using System.Data.Common;
 using Dapper;
 using Grains.Points;
 using Storage;
 
 namespace Grains.Gatherings;
 
-/// <summary>What a room starts from. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+/// <summary>What a room starts from. Throws <see cref="DbException"/> while the database is away.</summary>
 public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFeature
 {
     /// <summary>Awards older than this are looked after by the clock; younger ones their gathering is paying now.</summary>
     private static readonly TimeSpan DueGrace = TimeSpan.FromSeconds(10);
 
-    public async Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) =>
-        await database.WriteAsync((_, transaction) => transaction.Execute($"""
-            insert into gathering (
-                id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at,
-                state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen, sms, emergency)
-            values (
-                {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree}, {charter.Type}, {charter.Topic},
-                {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt}, {charter.SummonedAt},
-                {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch}, 0, 0, {charter.SummonedAt}, 0,
-                {charter.Sms}, {charter.Emergency?.ToString() ?? ""})
-            on conflict do nothing
-            """), cancellation) == 1;
+    public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) => database.WriteAsync(
+        async (_, transaction) =>
+        {
+            var created = await transaction.Execute($"""
+                insert into gathering (
+                    id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at,
+                    state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen, sms, emergency, place, guests, proceedings, recorder)
+                values (
+                    {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree}, {charter.Type}, {charter.Topic},
+                    {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt}, {charter.SummonedAt},
+                    {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch}, 0, 0, {charter.SummonedAt}, 0,
+                    {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests}, {terms.Proceedings.ToJson()},
+                    {terms.Proceedings.Recorder?.Member})
+                on conflict do nothing
+                """) == 1;
+            if (created && charter.OpensAt > charter.SummonedAt)
+            {
+                await NoteUnits(transaction, charter);
+            }
+
+            return created;
+        },
+        cancellation);
 
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) => database.WriteAsync(
         async (_, transaction) =>
@@ -32,77 +44,44 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
 
     public async Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation)
     {
-        var (id, node, within) = (charter.Id, charter.Node, Within(charter));
-        Sql attends = $"""
-            m.category in ('Full', 'Probationary', 'Disciplined')
-            or ({charter.Activists} = 1 and m.category in ('Activist', 'Applicant', 'Candidate'))
-            """;
         await database.WriteAsync(
             async (_, transaction) =>
             {
-                if (await transaction.Execute($"update gathering set frozen = 1 where id = {id} and frozen = 0") == 0)
+                if (await transaction.Execute($"update gathering set frozen = 1 where id = {charter.Id} and frozen = 0") == 0)
                 {
                     return false;
                 }
 
-                // Seat holders, guests and instructors have no place on a roster (rules §1); those under disciplinary probation attend.
+                await NoteUnits(transaction, charter);
                 await transaction.Execute($"""
-                    insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
-                    select {id}, m.id, m.name, n.name, m.category, m.relation,
-                        case when m.category in ('Full', 'Probationary', 'Disciplined') then 1 else 0 end,
-                        case when m.category = 'Full' and m.relation = 'Registered' then 1 else 0 end
-                    from member m
-                    join node n on n.id = m.node
-                    where {within} and ({attends})
-                    """);
-
-                // Who belongs beside a home roster: a card and a seat count for no vote here, a seat is not expected either.
-                // Who is on the roster by home stays as that.
-                await transaction.Execute($"""
-                    insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
-                    select {id}, m.id, m.name, h.name, m.category, case when s.kind = 'Card' then 'ActivityCard' else m.relation end,
-                        case when s.kind <> 'Seat' and m.category in ('Full', 'Probationary', 'Disciplined') then 1 else 0 end, 0
-                    from node n
-                    join membership s on s.node = n.id and s.until is null and s.kind <> 'Home'
-                    join member m on m.id = s.member
-                    join node h on h.id = m.node
-                    where {within} and (s.kind in ('Seat', 'Life') or {attends})
-                    order by case when s.kind = 'Seat' then 1 else 0 end
-                    on conflict do nothing
-                    """);
-
-                // A policy of the organisation above lets full members whose formal relation is elsewhere vote (S0-35): marked
-                // on the line. Only those on the node's own roster: a guest votes at home.
-                await transaction.Execute($"""
-                    update roster_line set eligible = 1, granted = 1
-                    where gathering = {id} and category = 'Full' and eligible = 0
-                        and member in (select m.id from member m where m.node = {node})
-                        and exists (
-                            select 1 from vote_policy p
-                            where p.node = {node} and p.allowed = 1 and p.since <= {charter.OpensAt} and p.until > {charter.OpensAt}
-                                and p.version = (select max(l.version) from vote_policy l where l.node = p.node))
+                    insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)
+                    select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
                     """);
                 return true;
             },
             cancellation);
         return await database.Query<RosterLine>($"""
-            select member, name, unit, category, relation, expected, eligible, granted from roster_line where gathering = {id} order by member
+            select member, name, unit, category, relation, expected, eligible, granted, on_site from roster_line where gathering = {charter.Id} order by member
             """, cancellation);
     }
 
-    /// <summary>Whom a planned gathering would expect if it opened now: the same people as <see cref="Freeze"/> then finds.</summary>
-    internal static Sql Expected(GatheringCharter charter) => $"""
-        select m.id as member from member m join node n on n.id = m.node
-        where {Within(charter)} and m.category in ('Full', 'Probationary', 'Disciplined')
-        union
-        select m.id from node n join membership s on s.node = n.id and s.until is null and s.kind not in ('Home', 'Seat') join member m on m.id = s.member
-        where {Within(charter)} and m.category in ('Full', 'Probationary', 'Disciplined')
-        """;
+    public Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation) => database.Query<RosterLine>($"""
+        select m.id as member, m.name, h.name as unit, m.category, m.relation, 0 as expected, 0 as eligible
+        from gathering g join member m on m.id in {members} join node h on h.id = m.node
+        where g.id = {gathering} and {Rosters.Invitation} is not null
+        """, cancellation);
 
-    private static Sql Within(GatheringCharter charter) => $"""
-        n.dissolved_at is null
-        and (n.id = {charter.Node} or ({charter.Subtree} = 1 and n.path >= {charter.NodePath} and n.path < {Paths.End(charter.NodePath)}))
-        """;
+    private static async Task NoteUnits(DbTransaction transaction, GatheringCharter charter)
+    {
+        if (charter.Type.SpansUnits())
+        {
+            await transaction.Execute($"delete from gathering_unit where gathering = {charter.Id}");
+            await transaction.Execute($"""
+                insert into gathering_unit (gathering, node, gap)
+                select {charter.Id}, n.id, case when {Rosters.IsGap(charter)} then 1 else 0 end from node n where n.id in ({Rosters.Units(charter)})
+                """);
+        }
+    }
 
     public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) =>
         database.Query<AttendanceMark>($"select member, inside, at from attendance_mark where gathering = {gathering} order by id", cancellation);

@@ -29,7 +29,7 @@ public interface IGatheringGrain : IRoomGrain
 {
     /// <summary>Plans or opens the gathering. Idempotent by id: the same charter again answers the same.</summary>
     [Alias("summon")]
-    Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length);
+    Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null);
 
     /// <summary>A page of the roster as it stands, after its first <paramref name="after"/> lines; officers only.</summary>
     [Alias("roster"), ReadOnly]

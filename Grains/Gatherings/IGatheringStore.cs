@@ -13,6 +13,9 @@ public interface IGatheringStore
     /// <summary>Freezes the roster from the members as they are now, once; a second call changes nothing. Answers the lines.</summary>
     Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation);
 
+    /// <summary>Roster lines for those of the members who are invited to this 联合活动.</summary>
+    Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation);
+
     Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation);
     Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation);
     /// <summary>Who was reminded alone, and when last.</summary>

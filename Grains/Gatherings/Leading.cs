@@ -78,7 +78,7 @@ internal sealed partial class Room
             return Refuse(Rulebook.NotFound);
         }
 
-        if (mute.Member == mute.By.Member || who.Member == Charter.Summoner)
+        if (mute.Member == mute.By.Member || who.Member == Charter.Summoner || who.Member == Chair.Member)
         {
             return Refuse(Rulebook.MuteOfficer);
         }
@@ -151,7 +151,8 @@ internal sealed partial class Room
             return Refuse(Rulebook.DecisionEmpty);
         }
 
-        return Order(draft, new Entry(draft.NextSeq, EntryKind.Decision, draft.At, decide.By.Member, decide.By.Name, decide.ClientId, Text: text), RoomActions.Decide);
+        long? item = Proceedings.Current > 0 ? Proceedings.Current : null;
+        return Order(draft, new Entry(draft.NextSeq, EntryKind.Decision, draft.At, decide.By.Member, decide.By.Name, decide.ClientId, Text: text, Value: item), RoomActions.Decide);
     }
 
     internal RoomAnswer DecideAgain(SummonAgain again, Draft draft)
@@ -243,13 +244,18 @@ public sealed record Reminder(string Member, DateTimeOffset At) : IRoomFact
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class RoomActions
 {
+    public const string Agenda = "room.agenda";
+    public const string Centre = "room.centre";
+    public const string Chair = "room.chair";
     public const string Close = "room.close";
     public const string Decide = "room.decide";
     public const string Emergency = "room.emergency";
     public const string Extend = "room.extend";
     public const string PostingRules = "room.posting-rules";
+    public const string Recorder = "room.recorder";
     public const string Remind = "room.remind";
     public const string Reschedule = "room.reschedule";
     public const string SlowMode = "room.slow-mode";
+    public const string StandIn = "room.stand-in";
     public const string SummonAgain = "room.summon-again";
 }

@@ -26,7 +26,7 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSourc
             var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
             await database.Execute($"""
                 insert into inbox (member, event, urgency, place, at, next_at)
-                select distinct w.member, {line}, {Urgency.Meeting}, {charter.Id}, {at}, {at} from ({GatheringStore.Expected(charter)}) w
+                select distinct w.member, {line}, {Urgency.Meeting}, {charter.Id}, {at}, {at} from ({Rosters.Expected(charter)}) w
                 where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member and e.reason <> '')
                     and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id} and i.urgency = {Urgency.Meeting} and i.at > {at})
                 on conflict do nothing
@@ -56,7 +56,7 @@ internal sealed record NewTime(GatheringCharter Charter, DateTimeOffset At, stri
         var line = $"{gathering}/{At.ToUnixTimeMilliseconds()}";
         return Sql.May($"""
             insert into inbox (member, event, urgency, place, at, next_at)
-            select distinct w.member, {line}, {Urgency.Meeting}, {gathering}, {At}, {At} from ({GatheringStore.Expected(Charter)}) w where w.member <> {By}
+            select distinct w.member, {line}, {Urgency.Meeting}, {gathering}, {At}, {At} from ({Rosters.Expected(Charter)}) w where w.member <> {By}
             on conflict do nothing
             """);
     }

@@ -167,8 +167,8 @@ internal sealed partial class Room
     // that hiding one takes them back and restoring it gives them again.
     private void Reward(Draft draft, Entry message, Attendee author)
     {
-        if (author.Earns && Attendance.EarnersInside >= PointRules.Company && _earned.GetValueOrDefault(author.Member) < PointRules.SpokeMost
-            && _said.Add((author.Member, Gist(message.Text))))
+        if (author.Earns && Charter.Type.EarnsPoints() && Attendance.MembersInside >= PointRules.Company
+            && _earned.GetValueOrDefault(author.Member) < PointRules.SpokeMost && _said.Add((author.Member, Gist(message.Text))))
         {
             _spoke.Add(message.Seq);
             Count(message.Seq, 1);

@@ -25,6 +25,7 @@ internal sealed partial class Room : ITalk
         Epoch = row.Epoch;
         Fence = row.Fence;
         Attendance = new AttendanceBook(inLifeGroup: VirtualBranches.Outside.KindOf(Charter.Node) == NodeKind.LifeGroup);
+        Array.ForEach(Proceedings.Observers, Attendance.SitIn);
         Posting = new PostingBook(options);
         Moderation = new Moderation(this);
         // The log tells how the room came to be what it is: the fold starts before the first entry.
@@ -69,6 +70,7 @@ internal sealed partial class Room : ITalk
         Change(draft, Terms with { State = GatheringState.Open, OpenedAt = draft.At, ClosesAt = draft.At + length });
         Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
         TellRules(draft);
+        ShowMaterial(draft);
         // Where the hub was down for all of its time, its officers decide whether people are still to come.
         if (draft.At < end)
         {
@@ -137,21 +139,20 @@ internal sealed partial class Room : ITalk
 
         Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = draft.At });
         draft.Add(Minutes = MinutesDraft.Write(this));
-        foreach (var who in Attended(draft.At))
-        {
-            draft.Add(new Award(who.Member, PointRules.FlashAttended, Charter.Id, draft.At));
-        }
-
+        RewardAttendance(draft);
         draft.News.Add(("closed", null));
     }
 
-    // Who opens a room alone, or for a moment, has held no gathering.
-    private List<Attendee> Attended(DateTimeOffset now)
+    // Opening a room alone, or for a moment, is not a gathering.
+    private void RewardAttendance(Draft draft)
     {
-        var length = now - Terms.OpenedAt!.Value;
+        var length = draft.At - Terms.OpenedAt!.Value;
         var stayed = Attendance.People
-            .Where(w => w is { Earns: true, FirstIn: not null } && w.TimeInside(now) >= length * _options.AttendedShare).ToList();
-        return length >= PointRules.ShortestAttended && stayed.Count >= PointRules.Company ? stayed : [];
+            .Where(w => w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * _options.AttendedShare).ToList();
+        if (Charter.Type.AttendanceRule() is { } rule && length >= PointRules.ShortestAttended && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company)
+        {
+            stayed.ForEach(who => draft.Add(new Award(who.Member, rule, Id, draft.At)));
+        }
     }
 
     /// <summary>Puts a new version of the minutes on record; a first signature also ends the gathering's life.</summary>

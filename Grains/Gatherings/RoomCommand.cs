@@ -85,15 +85,23 @@ internal sealed partial class Room
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {
         var phase = IsOpen ? Phase.Open : IsOver ? Phase.Over : Phase.Planned;
-        return !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
+        var answer = !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
             : command is IOrder && !IsOfficer(command.By) ? RefuseOrder(command.By)
+            : WaitsForPeople(command) && Knows(command.By) ? Refuse(Rulebook.TwoThirds)
             : command.DecideIn(this, draft);
+        if (answer.Refusal is null)
+        {
+            NoteChaired(command, draft);
+        }
+
+        return answer;
     }
 
     /// <summary>Whether this person may know of the gathering at all; to others it is not there, whatever they ask.</summary>
     private bool Knows(Actor actor) =>
         IsOfficer(actor)
         || Rights.Instructs(actor, Charter.NodePath)
+        || actor.Member == Proceedings.Recorder?.Member
         || Attendance.Find(actor.Member)?.Line is not null
         || (Terms.State == GatheringState.Planned && RosterScope.Covers(Charter, actor) is not null);
 

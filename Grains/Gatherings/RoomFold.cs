@@ -25,6 +25,7 @@ public sealed class RoomFold
         Floor = from.Floor;
         Questions = from.Questions;
         Rules = from.Rules;
+        Proceedings = from.Proceedings;
         _decisions.AddRange(from.Decisions);
         _notices = [.. from.Notices];
         foreach (var muted in from.Muted)
@@ -45,6 +46,7 @@ public sealed class RoomFold
     public FloorState Floor { get; private set; }
     public IReadOnlyList<QuestionState> Questions { get; private set; }
     public PostingRules? Rules { get; private set; }
+    public Proceedings Proceedings { get; internal set; }
     /// <summary>Seqs of what a snapshot shows and members react to.</summary>
     public IEnumerable<long> Shown => _bySeq.Keys.Concat(Questions.Select(static q => q.Entry.Seq)).Union(_notices.Select(static n => n.Entry.Seq));
     public bool IsNotice(long seq) => _notices.Exists(n => n.Entry.Seq == seq);
@@ -67,6 +69,7 @@ public sealed class RoomFold
 
         Head = entry.Seq;
         Floor = Floor.Apply(entry);
+        Proceedings = entry.Proceedings ?? Proceedings;
         Questions = QuestionState.Apply(Questions, entry);
         switch (entry.Kind)
         {
@@ -127,6 +130,7 @@ public sealed class RoomFold
         Floor = Floor,
         Questions = [.. Questions],
         Rules = Rules,
+        Proceedings = Proceedings,
         Notices = [.. _notices],
     };
 

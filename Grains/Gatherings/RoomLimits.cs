@@ -5,6 +5,7 @@ public static class RoomLimits
 {
     public const int TextCodePoints = 2_000;
     public const int TopicCodePoints = 100;
+    public const int PlaceCodePoints = 100;
     public const int DecisionCodePoints = 500;
     public const int ReasonCodePoints = 200;
     public const int ClientIdLength = 64;
@@ -46,6 +47,8 @@ public static class RoomLimits
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(15);
     /// <summary>After a restart of the room's host, devices have this long to come back as if they had never left.</summary>
     public static readonly TimeSpan ReturnAfterCrash = TimeSpan.FromSeconds(30);
+    /// <summary>How long the chair has to be gone before somebody else can take over.</summary>
+    public static readonly TimeSpan ChairAway = TimeSpan.FromMinutes(3);
     public static readonly TimeSpan RelayLease = TimeSpan.FromSeconds(30);
     public static readonly TimeSpan Beat = TimeSpan.FromSeconds(1);
     /// <summary>How often a live room stores that it is alive: the most by which a crash shortens an interval.</summary>

@@ -35,9 +35,12 @@ public sealed record RoomState(
     [Id(11)]
     public RoomMessage[] Notices { get; init; } = [];
 
+    [Id(12)]
+    public Proceedings Proceedings { get; init; } = Proceedings.None;
+
     /// <summary>The room before its first entry.</summary>
     public static RoomState Before(GatheringTerms terms) =>
-        new(0, terms.State, terms.ClosesAt, terms.SlowSeconds, [], [], []);
+        new(0, terms.State, terms.ClosesAt, terms.SlowSeconds, [], [], []) { Proceedings = terms.Proceedings };
 
     /// <summary>Applies entries in order; those at or before the head are passed over, so applying twice changes nothing.</summary>
     /// <exception cref="InvalidOperationException">An entry is missing: the caller must read the gap first.</exception>

@@ -13,15 +13,26 @@ namespace Grains.Gatherings;
 public static class RosterScope
 {
     /// <summary>True: expected (应到). False: may come and speak. Null: the gathering is not for this person.</summary>
+    /// <remarks>An actor doesn't know the sector line. For kinds that span units, ask <see cref="GatheringQueries.Invited"/>.</remarks>
     public static bool? Covers(GatheringCharter charter, Actor actor)
     {
+        if (charter.Type.SpansUnits())
+        {
+            return null;
+        }
+
+        if (charter.Type.IsCommittee())
+        {
+            return actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role)) ? true : null;
+        }
+
         var home = charter.Subtree ? actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) : actor.Node == charter.Node;
         var beside = actor.Memberships.Where(m => m.Node == charter.Node
             || (charter.Subtree && m.Path.StartsWith(charter.NodePath, StringComparison.Ordinal)));
         var welcome = false;
         foreach (var membership in beside)
         {
-            welcome |= membership.Kind is MembershipKind.Seat or MembershipKind.Life;
+            welcome |= membership.Kind == MembershipKind.Life || (membership.Kind == MembershipKind.Seat && charter.Type.TakesGuests());
             home |= membership.Kind != MembershipKind.Seat;
         }
 
@@ -34,13 +45,36 @@ public static class RosterScope
     /// long as the member belongs to it.
     /// </summary>
     public static bool IsOfficer(GatheringCharter charter, Actor actor) =>
-        Chat.Is(charter.Id) ? KeepsAttendance(charter, actor) : IsOfficer(charter.NodePath, charter.Summoner, actor);
+        Chat.Is(charter.Id) ? KeepsAttendance(charter, actor) : IsOfficer(charter.Type, charter.NodePath, charter.Summoner, actor);
 
-    public static bool IsOfficer(string path, string summoner, Actor actor) =>
-        Rights.AskOfficer(actor, path) is null || (summoner == actor.Member && Outside.IsOutside(path) && Rights.Belongs(actor, path));
+    public static bool IsOfficer(GatheringType type, string path, string summoner, Actor actor)
+    {
+        var called = summoner == actor.Member;
+        // A post of work, such as 运营官, doesn't open a committee's door.
+        var holder = type.IsCommittee() && !called ? actor with { Offices = [.. actor.Offices.Where(static o => Rights.CommitteeRoles.Contains(o.Role))] } : actor;
+        return Rights.AskOfficer(holder, path) is null
+            || (type.Votes() && Rights.Chairs(actor, path))
+            || (called && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
+            || (called && Outside.IsOutside(path) && Rights.Belongs(actor, path));
+    }
+
+    public static Refusal? AskCall(GatheringCharter charter, Actor actor) => charter.Type switch
+    {
+        var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) ? null : Rulebook.ChairNamed,
+        var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, charter.NodePath) => null,
+        _ => Rights.AskSummon(actor, charter.NodePath),
+    };
+
+    public static bool MayChair(GatheringCharter charter, Actor actor) =>
+        charter.Type.Votes() ? Rights.Chairs(actor, charter.NodePath) : IsOfficer(charter, actor);
+
+    /// <summary>Whether somebody reads and writes the gists before the minutes are signed.</summary>
+    public static bool Records(GatheringCharter charter, Proceedings proceedings, Actor actor) =>
+        actor.Member == proceedings.Recorder?.Member || IsOfficer(charter, actor);
 
     /// <summary>Whether somebody may look in whom its roster does not name: who keeps order there, and who was assigned to it as instructor.</summary>
-    public static bool IsOpenTo(string path, string summoner, Actor actor) => IsOfficer(path, summoner, actor) || Rights.Instructs(actor, path);
+    public static bool IsOpenTo(GatheringType type, string path, string summoner, Actor actor) =>
+        IsOfficer(type, path, summoner, actor) || Rights.Instructs(actor, path);
 
     /// <summary>
     /// Whether the roster may be read: by officers. A member who summoned in a virtual branch or life group keeps order, but
@@ -48,12 +82,13 @@ public static class RosterScope
     /// </summary>
     public static Refusal? AskRoster(GatheringCharter charter, Actor actor) =>
         Chat.Is(charter.Id) ? Rulebook.NotFound
-        : Rights.AskOfficer(actor, charter.NodePath) is null ? null
-        : IsOfficer(charter, actor) ? Rulebook.VirtualLeaderOnly
-        : Rulebook.OfficerOnly;
+        : !IsOfficer(charter, actor) ? Rulebook.OfficerOnly
+        : Outside.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? Rulebook.VirtualLeaderOnly
+        : null;
 
     /// <summary>Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not who is above.</summary>
     public static bool KeepsAttendance(GatheringCharter charter, Actor actor) =>
         (charter.Summoner == actor.Member && !Outside.IsOutside(charter.NodePath))
+        || (charter.Type.Votes() && Rights.Chairs(actor, charter.NodePath))
         || actor.Offices.Any(o => o.Path == charter.NodePath && Rights.AskOfficer(actor with { Offices = [o] }, charter.NodePath) is null);
 }

@@ -29,6 +29,21 @@ public sealed record GatheringCharter(
     /// <summary>Why phones ring at night, too; null: they do not.</summary>
     [Id(13)]
     public Emergency? Emergency { get; init; }
+
+    [Id(14)]
+    public string Place { get; init; } = "";
+
+    /// <summary>People without an account may enter with their name.</summary>
+    [Id(15)]
+    public bool Guests { get; init; }
+
+    /// <summary>Without the choices that its kind doesn't leave to the caller.</summary>
+    public GatheringCharter ByKind() => this with
+    {
+        Subtree = Type.HasScope() ? Subtree : !Type.IsCommittee(),
+        Activists = Activists && Type.TakesActivists(),
+        Guests = Guests && Type.TakesGuests(),
+    };
 }
 
 /// <summary>Reasons to wake people. The names are stored; never rename one.</summary>
@@ -60,44 +75,23 @@ public sealed record GatheringTerms(
     [Id(5)]
     public TimeSpan ClockSet { get; init; }
 
+    [Id(6)]
+    public Proceedings Proceedings { get; init; } = Proceedings.None;
+
+    /// <summary>Somebody who may chair has come.</summary>
+    [Id(7)]
+    public bool Chaired { get; init; }
+
     RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
         update gathering
         set state = {State}, opened_at = {OpenedAt}, closes_at = {ClosesAt}, closed_at = {ClosedAt}, slow_seconds = {SlowSeconds},
-            clock_set = {(long)ClockSet.TotalMilliseconds}
+            clock_set = {(long)ClockSet.TotalMilliseconds}, proceedings = {Proceedings.ToJson()}, recorder = {Proceedings.Recorder?.Member}, chaired = {Chaired}
         where id = {gathering}
         """);
 }
 
 /// <summary>A gathering's life. The names are stored; never rename one.</summary>
 public enum GatheringState { Planned, Open, Closed, Signed }
-
-/// <summary>Types of session (features D1). The names are stored; never rename one.</summary>
-public enum GatheringType
-{
-    /// <summary>闪聚</summary>
-    Flash,
-    /// <summary>支部党员大会</summary>
-    BranchMeeting,
-    /// <summary>党课</summary>
-    Lesson,
-    /// <summary>组织生活会 / 民主生活会</summary>
-    DemocraticLife,
-    /// <summary>主题党日</summary>
-    ThemeDay,
-}
-
-public static class GatheringTypes
-{
-    /// <summary>As messages call it.</summary>
-    public static string Word(this GatheringType type) => type switch
-    {
-        GatheringType.BranchMeeting => "支部党员大会",
-        GatheringType.Lesson => "党课",
-        GatheringType.DemocraticLife => "组织生活会",
-        GatheringType.ThemeDay => "主题党日",
-        _ => "闪聚",
-    };
-}
 
 /// <summary>A gathering as its row stands: what the activation that has just taken the fence starts from.</summary>
 /// <param name="AliveAt">The last moment at which an activation is known to have lived; open intervals of a dead one end here.</param>

@@ -14,9 +14,9 @@ public sealed class ToldGathering
 
     private ToldGathering(IJournal journal, Room room) => (_journal, _room) = (journal, room);
 
-    public static async Task<ToldGathering> PlanAsync(IGatheringStore store, IJournal journal, GatheringCharter charter, TimeSpan length)
+    public static async Task<ToldGathering> PlanAsync(IGatheringStore store, IJournal journal, GatheringCharter charter, TimeSpan length, Proceedings? plan = null)
     {
-        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0);
+        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0) { Proceedings = plan ?? Proceedings.None };
         await store.Create(charter, terms, Guid.NewGuid().ToString("N")[..8], default);
         return new ToldGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
     }

@@ -41,7 +41,12 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
             from member m join node n on n.id = m.node where {which}
             """, cancellation);
         var offices = (!rows.Any(static row => row.HasOffices) ? [] : await database.Query<OfficeRow>($"""
-            select o.member, o.role, o.node, n.path, o.until from office o join node n on n.id = o.node
+            select o.member, o.role, o.node, n.path, o.until,
+                case when o.named_by = s.member or (o.role = 'Deputy' and s.member is null) then 1 else 0 end as stands_in, g.path as centre_of
+            from office o join node n on n.id = o.node
+            left join office s on s.node = o.node and s.role = 'Secretary' and s.ended_at is null and (s.until is null or s.until > {now})
+            left join grid_centre c on c.unit = o.node and o.role = 'Secretary'
+            left join node g on g.id = c.grid and (g.id = n.sector_parent or g.path = substr(n.path, 1, length(g.path)))
             where o.member in {ids} and o.since <= {now} and (o.until is null or o.until > {now}) and n.dissolved_at is null
             order by n.path, o.role
             """, cancellation)).ToLookup(static o => o.Member, StringComparer.Ordinal);
@@ -82,9 +87,9 @@ public sealed class OrganisationStore(HubDatabase database, TimeProvider time) :
     private sealed record ActorRow(string Id, string Name, Category Category, Relation Relation, string Node, string Path, bool HasOffices, bool HasMemberships);
 
     [method: ExplicitConstructor]
-    private sealed record OfficeRow(string Member, Role Role, string Node, string Path, DateTimeOffset? Until)
+    private sealed record OfficeRow(string Member, Role Role, string Node, string Path, DateTimeOffset? Until, bool StandsIn, string? CentreOf)
     {
-        public Office Office => new(Role, Node, Path) { Until = Until };
+        public Office Office => new(Role, Node, Path) { Until = Until, StandsIn = StandsIn, CentreOf = CentreOf };
     }
 
     [method: ExplicitConstructor]

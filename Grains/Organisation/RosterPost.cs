@@ -13,12 +13,12 @@ public static class RosterPost
         ("副书记", Role.Deputy), ("书记", Role.Secretary), ("组织委员", Role.Organisation), ("宣传委员", Role.Publicity),
         ("纪检委员", Role.Discipline), ("纪律检查委员", Role.Discipline), ("财务委员", Role.Finance), ("财务", Role.Finance),
         ("运营官", Role.Operations), ("运营", Role.Operations), ("党小组组长", Role.GroupLeader), ("小组长", Role.GroupLeader),
-        ("组长", Role.GroupLeader),
+        ("组长", Role.GroupLeader), ("委员", Role.CommitteeMember),
     ];
 
     /// <summary>
-    /// Reads a cell. <paramref name="unknown"/>: some word is no post at all. Ordinary committee members (…委员) and
-    /// 无 are read and give no post: the hub has no right that hangs on them.
+    /// Reads a cell. <paramref name="unknown"/>: some word is no post at all. A portfolio that the hub doesn't know,
+    /// such as 青年委员, is a plain 委员.
     /// </summary>
     public static List<RosterPostWord> Read(string cell, out bool unknown)
     {
@@ -31,7 +31,7 @@ public static class RosterPost
             {
                 posts.Add(Of(part[..^post.Ending.Length], post.Role));
             }
-            else if (part is not ("无" or "-" or "普通党员" or "党员") && !part.EndsWith("委员", StringComparison.Ordinal))
+            else if (part is not ("无" or "-" or "普通党员" or "党员"))
             {
                 unknown = true;
             }
@@ -47,6 +47,7 @@ public static class RosterPost
         Role.Organisation => "组织委员",
         Role.Publicity => "宣传委员",
         Role.Discipline => "纪检委员",
+        Role.CommitteeMember => "委员",
         Role.Finance => "财务",
         Role.Operations => "运营官",
         _ => "组长",
@@ -62,6 +63,8 @@ public static class RosterPost
         "党总支" or "总支" => new(role, NodeKind.GeneralBranch, null),
         "党支部" or "支部" => new(role, NodeKind.Branch, null),
         "党小组" => new(role, NodeKind.Group, null),
+        // What is left ends in a portfolio of two characters, unless it is an organisation's name.
+        { Length: >= 2 } when role == Role.CommitteeMember && whose[^2..] is not ("党委" or "工委" or "总支" or "支部") => Of(whose[..^2], role),
         _ => new(role, null, whose),
     };
 }

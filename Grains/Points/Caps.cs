@@ -24,7 +24,7 @@ public static class Caps
     {
         var total = PointRules.DayTotalCap - Sum(day);
         return rule.DailyCap is { } cap
-            ? Math.Max(0, Math.Min(cap - Sum(day.Where(e => e.Rule == rule.Id)), total))
+            ? Math.Max(0, Math.Min(cap - Sum(day.Where(e => PointRules.CapOf(e.Rule) == PointRules.CapOf(rule.Id))), total))
             : Math.Max(0, total);
     }
 

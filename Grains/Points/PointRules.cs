@@ -5,6 +5,11 @@ public static class PointRules
 {
     public const string Visit = "visit";
     public const string FlashAttended = "flash.attended";
+    public const string LessonAttended = "lesson.attended";
+    public const string ThemeDayAttended = "theme-day.attended";
+    public const string JointAttended = "joint.attended";
+    public const string Poll = "poll";
+    public const string CaughtUp = "caught-up";
     public const string Spoke = "spoke";
     public const string Read = "read";
     public const string Reading = "reading";
@@ -21,4 +26,7 @@ public static class PointRules
     public static readonly TimeSpan ShortestAttended = TimeSpan.FromMinutes(10);
     /// <summary>Most points of one local date over all rules (rules §4).</summary>
     public const int DayTotalCap = 64;
+
+    /// <summary>Attendance is listed by the kind of gathering, but all kinds share one daily cap.</summary>
+    public static string CapOf(string rule) => rule is LessonAttended or ThemeDayAttended or JointAttended ? FlashAttended : rule;
 }

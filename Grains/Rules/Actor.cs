@@ -55,6 +55,14 @@ public sealed record Office(
     /// <summary>When the term ends by itself; null: no end is on record.</summary>
     [Id(3)]
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>Calls and chairs meetings that vote: named by the secretary, or a deputy where there is no secretary.</summary>
+    [Id(4)]
+    public bool StandsIn { get; init; }
+
+    /// <summary>For the secretary of a 中心企业: the path of its grid.</summary>
+    [Id(5)]
+    public string? CentreOf { get; init; }
 }
 
 /// <summary>Officers' roles (features A8). The names are stored; never rename one.</summary>
@@ -70,6 +78,8 @@ public enum Role
     Publicity,
     /// <summary>纪检委员</summary>
     Discipline,
+    /// <summary>委员 without a portfolio.</summary>
+    CommitteeMember,
     /// <summary>财务</summary>
     Finance,
     /// <summary>运营</summary>

@@ -30,6 +30,17 @@ public static partial class Rights
             : Rulebook.OfficerOnly;
     }
 
+    public static readonly Role[] CommitteeRoles =
+        [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity, Role.Discipline, Role.CommitteeMember];
+
+    public static bool IsSecretary(Actor actor, string node) => actor.Offices.Any(o => o.Node == node && o.Role == Role.Secretary);
+
+    /// <summary>Calls and chairs the node's meetings that vote. A post above the node doesn't give this right.</summary>
+    public static bool Chairs(Actor actor, string nodePath) =>
+        !Outside.IsOutside(nodePath) && actor.Offices.Any(o => o.Path == nodePath && (o.Role == Role.Secretary || o.StandsIn));
+
+    public static bool LeadsCentreOf(Actor actor, string gridPath) => actor.Offices.Any(o => o.CentreOf == gridPath);
+
     /// <summary>Null: nothing stands between the member and a session of the node. Else the text to sign first.</summary>
     public static Refusal? AskSigned(Actor actor, string nodePath) =>
         actor.Memberships.Any(m => m.Path == nodePath && m.Terms.HasFlag(MembershipTerms.MustSign)) ? Rulebook.VirtualSign : null;
@@ -84,7 +95,7 @@ public static partial class Rights
 
     /// <summary>The committee, in the order in which a member would turn to them; finance and operations are posts of staff.</summary>
     public static readonly Role[] DeskRoles =
-        [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity, Role.Discipline, Role.GroupLeader];
+        [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity, Role.Discipline, Role.CommitteeMember, Role.GroupLeader];
 
     // A path such as /b-1/ has one step. What members found themselves (v-…, l-…) stands outside the tree and governs nothing.
     private static bool IsRoot(string path) => path.StartsWith("/b-", StringComparison.Ordinal) && path.AsSpan().Count('/') == 2;

@@ -64,6 +64,34 @@ public static class Rulebook
     public static readonly Refusal OfficerOnly = new("right.officer-only", "只有本组织或上级组织的负责人可以这样做。", "Only officers of this organisation or above may do this.", 403);
     public static readonly Refusal OperatorOnly = new("right.operator-only", "只有最上级组织的负责人可以查看系统运行情况。", "Only officers of the topmost organisation may see how the hub runs.", 403);
 
+    // Kinds of meeting, the chair and the agenda
+    public static readonly Refusal KindInformal = new("kind.informal", "虚拟党支部和组织生活小组只能开闪聚、党课和主题党日。", "Virtual branches and life groups can only hold flash gatherings, Party lessons and theme days.");
+    public static readonly Refusal KindOrganisation = new("kind.organisation", "只有党委、党总支和党支部能开这种会议。", "Only a Party committee, a general branch or a branch can hold this kind of meeting.");
+    public static readonly Refusal KindBranchCommittee = new("kind.branch-committee", "支委会由党支部或党总支召开。", "This meeting is for the committee of a branch or general branch.");
+    public static readonly Refusal KindSmallCommittee = new("kind.small-committee", "委员不足 3 人，不能开支委会，请改开党员大会。", "The committee has fewer than 3 people. Hold a members' meeting instead.");
+    public static readonly Refusal KindPartyCommittee = new("kind.party-committee", "党委会由党委召开。", "Only a Party committee can hold this meeting.");
+    public static readonly Refusal KindNoCommittee = new("kind.no-committee", "这个组织还没有委员。", "Nobody holds a committee post here yet.");
+    public static readonly Refusal KindGroup = new("kind.group", "党小组会由党小组召开，请先选择党小组。", "Choose a Party group to hold a group meeting.");
+    public static readonly Refusal KindBranchOrGroup = new("kind.branch-or-group", "组织生活会由党支部或党小组召开。", "Only a branch or a Party group can hold this meeting.");
+    public static readonly Refusal KindUnits = new("kind.units", "由党委、党总支、联盟、集群或网格召集下属和挂靠的单位。", "This is for a committee, general branch, alliance, cluster or grid and its units.");
+    public static readonly Refusal KindGuests = new("kind.guests", "只有闪聚、党课、主题党日和联合活动可以邀请来宾。", "Only flash gatherings, Party lessons, theme days and joint activities can have guests.", 400);
+    public static readonly Refusal MeetingPlace = new("gathering.place", "地点最多 100 个字。", "The place can have up to 100 characters.", 400);
+    public static readonly Refusal TwoThirds = new("gathering.two-thirds", "民主生活会要有三分之二以上的成员到会才能开始。", "This meeting can't begin until two thirds of the committee are present.");
+    public static readonly Refusal ChairNamed = new("chair.named", "有表决的会议由本组织的书记，或书记委托的副书记、委员召集和主持。", "A meeting that votes is called and chaired by the organisation's own secretary, or by a deputy or committee member the secretary has named.", 403);
+    public static readonly Refusal ChairOnly = new("chair.only", "只有主持人可以这样做。", "Only the chair can do this.", 403);
+    public static readonly Refusal ChairHere = new("chair.here", "主持人离开满 3 分钟后才能接替。", "You can take over once the chair has been gone for 3 minutes.");
+    public static readonly Refusal StandInSecretary = new("chair.secretary-only", "只有本组织的书记可以委托他人主持。", "Only the organisation's secretary can name someone else to chair.", 403);
+    public static readonly Refusal StandInPost = new("chair.post", "只能委托本组织的副书记或委员。", "You can only name a deputy or a member of this committee.", 400);
+    public static readonly Refusal CentreUnit = new("grid.centre", "中心企业应是本网格的一个单位，且不是其他网格的中心企业。", "The centre enterprise must be a unit of this grid that isn't the centre of another.", 400);
+    public static readonly Refusal Recorder = new("agenda.recorder", "记录人应是本组织的成员或参会人员。", "The minute-taker must belong to this organisation or be invited to the meeting.", 400);
+    public static readonly Refusal RecorderOnly = new("agenda.recorder-only", "只有记录人和负责人可以记录要点。", "Only the minute-taker and officers can take notes.", 403);
+    public static readonly Refusal Agenda = new("agenda.form", "议程最多 20 项，每项 1 到 100 个字。", "An agenda has up to 20 items of 1 to 100 characters each.", 400);
+    public static readonly Refusal AgendaStudy = new("agenda.study", "这份学习材料不存在或已撤回。", "That study material doesn't exist or was withdrawn.", 400);
+    public static readonly Refusal AgendaFixed = new("agenda.fixed", "会议开始后只能在最后增加议程。", "Once the meeting is open, items can only be added at the end.");
+    public static readonly Refusal AgendaItem = new("agenda.item", "议程里没有这一项。", "There is no such item on the agenda.", 400);
+    public static readonly Refusal GistTooLong = new("agenda.gist", "每项要点最多 2000 个字。", "The notes on an item can have up to 2,000 characters.", 400);
+    public static readonly Refusal GistSigned = new("agenda.gist-final", "纪要已经定稿，不能再改要点。", "The minutes are final, so the notes can't be changed.");
+
     // Gatherings
     public static readonly Refusal TopicMissing = new("gathering.topic", "请填写主题，最多 100 个字。", "A topic is needed, at most 100 characters.", 400);
     public static readonly Refusal GatheringId = new("gathering.id", "闪聚编号格式有误。", "The gathering's id is malformed.", 400);

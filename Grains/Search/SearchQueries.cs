@@ -118,10 +118,10 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
             select t.item, t.body from study_text t join study_item i on i.id = t.item and i.version = t.version
             where i.id in {found.Where(static it => it.Seq == 0).Select(static it => it.Place).ToArray()}
             """, cancellation)).ToDictionary(static it => it.Item, static it => it.Body);
-        var gatherings = (await database.Query<(string Id, string Topic, string Path, string Summoner, bool Mine)>($"""
-            select g.id, g.topic, g.node_path as path, g.summoner, case when r.member is null then 0 else 1 end as mine
+        var gatherings = (await database.Query<(string Id, string Topic, GatheringType Type, string Path, string Summoner, bool Mine)>($"""
+            select g.id, g.topic, g.type, g.node_path as path, g.summoner, case when r.member is null then 0 else 1 end as mine
             from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member} where g.id in {rooms}
-            """, cancellation)).Where(it => it.Mine || RosterScope.IsOpenTo(it.Path, it.Summoner, by)).ToDictionary(static it => it.Id, static it => it.Topic);
+            """, cancellation)).Where(it => it.Mine || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, by)).ToDictionary(static it => it.Id, static it => it.Topic);
         var entries = (await Entries($"m.seq = t.seq", ids, cancellation)).ToDictionary(static row => (row.Place, row.Seq));
         // Read after them, so that what is hidden or changed meanwhile does not slip through.
         var later = (await Entries($"m.target = t.seq and m.kind in ('Hidden', 'Restored', 'Edited')", ids, cancellation)).ToLookup(static row => (row.Place, row.Target));

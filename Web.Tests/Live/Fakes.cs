@@ -136,13 +136,14 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task Unsubscribe(string node) => Task.CompletedTask;
 
-    public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length) => throw new NotSupportedException();
+    public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) => throw new NotSupportedException();
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
     public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason) => throw new NotSupportedException();
     public Task Tick() => throw new NotSupportedException();
     public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<IReadOnlyList<RosterLine>> Freeze(GatheringCharter charter, CancellationToken cancellation) => throw new NotSupportedException();
+    public Task<IReadOnlyList<RosterLine>> Newcomers(string gathering, string[] members, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<IReadOnlyList<AttendanceMark>> Marks(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<IReadOnlyList<Excuse>> Excuses(string gathering, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<IReadOnlyList<Reminder>> Reminders(string gathering, CancellationToken cancellation) => throw new NotSupportedException();

@@ -72,6 +72,14 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
             entrance.Mine)));
     }
 
+    /// <summary>The place of the person who has just called the gathering.</summary>
+    public async Task<Mine> OfCaller(GatheringCharter charter, Actor caller)
+    {
+        var invited = charter.Type.SpansUnits() ? await gatherings.Invited(charter.Id, [caller.Member]) : [];
+        var expected = invited.TryGetValue(caller.Member, out var counts) ? counts : RosterScope.Covers(charter, caller);
+        return new Mine(expected == true, expected is null ? null : Presence.Absent, Officer: true);
+    }
+
     private static bool IsLive(Entrance entrance) => entrance.Gathering.Terms.State == GatheringState.Open;
 
     /// <summary>Without those that are not for this member.</summary>
@@ -79,6 +87,15 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
     {
         var places = (await gatherings.Places(actor.Member, [.. summaries.Select(static s => s.Charter.Id)], cancellation))
             .ToDictionary(static row => row.Gathering, StringComparer.Ordinal);
+        foreach (var (charter, terms) in summaries.Select(static s => (s.Charter, s.Terms)))
+        {
+            if (charter.Type.SpansUnits() && (terms.State == GatheringState.Open || terms.OpenedAt is null)
+                && (await gatherings.Invited(charter.Id, [actor.Member], cancellation)).TryGetValue(actor.Member, out var expected))
+            {
+                places[charter.Id] = places[charter.Id] with { Expected = expected };
+            }
+        }
+
         return [.. summaries.Select(summary => EntranceOf(summary, actor, places.GetValueOrDefault(summary.Charter.Id))).OfType<Entrance>()];
     }
 
@@ -86,7 +103,8 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
     {
         var officer = RosterScope.IsOfficer(summary.Charter, actor);
         var expected = row?.Expected ?? (summary.Terms.State == GatheringState.Planned ? RosterScope.Covers(summary.Charter, actor) : null);
-        return expected is not null || RosterScope.IsOpenTo(summary.Charter.NodePath, summary.Charter.Summoner, actor)
+        return expected is not null || actor.Member == summary.Terms.Proceedings.Recorder?.Member
+            || RosterScope.IsOpenTo(summary.Charter.Type, summary.Charter.NodePath, summary.Charter.Summoner, actor)
             ? new Entrance(summary, actor, officer, expected is { } counts ? new OwnPlace(counts, row?.Presence ?? Presence.Absent, row?.Inside ?? false) : null)
             : null;
     }

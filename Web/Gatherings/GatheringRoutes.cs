@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Grains.Gatherings;
 using Grains.Rules;
-using Grains.Text;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -15,10 +13,9 @@ using Web.SignIn;
 
 namespace Web.Gatherings;
 
-/// <summary>Summoning a gathering, and reading one.</summary>
-public sealed partial class GatheringRoutes : IRoutes
+/// <summary>Reading a gathering.</summary>
+public sealed class GatheringRoutes : IRoutes
 {
-    private const int ShortestMinutes = 5;
     private const int LogPage = 200;
     private const int LogPageMost = 500;
 
@@ -27,7 +24,6 @@ public sealed partial class GatheringRoutes : IRoutes
         // Nobody sees another's attendance here.
         api.MapGet("/attendance", async (HttpContext context, AttendanceQueries attendance, CancellationToken cancellation) =>
             Answers.Ok(await attendance.Own(context.User.Member(), cancellation)));
-        api.MapPost("/gatherings", Summon).Creates();
         api.MapGet("/gatherings/{id}", Read);
         api.MapGet("/gatherings/{id}/log", Log);
         api.MapGet("/gatherings/{id}/messages/{seq:long}/versions", Versions);
@@ -49,51 +45,6 @@ public sealed partial class GatheringRoutes : IRoutes
             Excuse(entrance, static actor => new WithdrawExcuse(actor, actor.Member), grains, settings));
     }
 
-    private static async Task<Answer<BriefView>> Summon(
-        SummonRequest asked, HttpContext context, NodeDoor door, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
-    {
-        var now = clock.Now();
-        var topic = PlainText.Clean(asked.Topic);
-        var minutes = asked.Minutes ?? (int)RoomLimits.DefaultLength.TotalMinutes;
-        var fields = new Fields()
-            .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), Rulebook.GatheringId)
-            .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
-            .Check("type", asked.Type is not null, Rulebook.Invalid)
-            .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
-            .Check("topic", PlainText.CodePoints(topic) is > 0 and <= RoomLimits.TopicCodePoints, Rulebook.TopicMissing)
-            .Check("minutes", minutes >= ShortestMinutes && minutes <= RoomLimits.LongestLength.TotalMinutes, Rulebook.LengthOutOfRange)
-            // The grain says how far back one may lie.
-            .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), Rulebook.OpensAtPast);
-        if (fields.Any)
-        {
-            return fields.Refuse();
-        }
-
-        if (await door.OpenAsync(asked.Node!, context.User.Member(), cancellation) is not { } place)
-        {
-            return Rulebook.NotFound;
-        }
-
-        if (Rights.AskSummon(place.Actor, place.Node.Path) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var opensAt = asked.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : now;
-        var charter = new GatheringCharter(
-            asked.Id!, place.Node.Id, place.Node.Path, place.Node.Name, asked.Subtree, asked.Type!.Value, topic, asked.Activists,
-            place.Actor.Member, place.Actor.Name, opensAt, now) { Sms = asked.Sms, Emergency = asked.Emergency };
-        var answer = await grains.GetGrain<IGatheringGrain>(asked.Id!).Summon(place.Actor, charter, TimeSpan.FromMinutes(minutes));
-        if (answer is not { Refusal: null, Gathering: { } brief })
-        {
-            return answer.Refusal ?? Rulebook.Unavailable;
-        }
-
-        var covered = RosterScope.Covers(brief.Charter, place.Actor);
-        return Answers.Created(BriefView.Of(
-            brief.Charter, brief.Terms, brief.Counts, new Mine(covered == true, covered is null ? null : Presence.Absent, Officer: true)));
-    }
-
     private static async Task<Answer<BriefView>> Read(Entrance? entrance, GatheringDoor door, LogQueries log, CancellationToken cancellation)
     {
         if (entrance is null)
@@ -101,7 +52,7 @@ public sealed partial class GatheringRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var brief = (await door.Briefs([entrance], cancellation))[0];
+        var brief = (await door.Briefs([entrance], cancellation))[0] with { Proceedings = entrance.Gathering.Terms.Proceedings };
         // While it is open the live hub tells it to who comes in.
         return brief.State is GatheringState.Closed or GatheringState.Signed
             ? brief with
@@ -237,7 +188,4 @@ public sealed partial class GatheringRoutes : IRoutes
         entrance is null ? Rulebook.NotFound
         : entrance.Place is null ? Rulebook.ExcuseNotExpected
         : Answers.Done((await grains.GetGrain<IGatheringGrain>(entrance.Id).Submit(settings.Node, [command(entrance.Actor)]))[0].Refusal);
-
-    [GeneratedRegex("^g-[A-Za-z0-9_-]{22}$", RegexOptions.CultureInvariant)]
-    private static partial Regex GatheringId();
 }

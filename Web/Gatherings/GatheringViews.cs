@@ -8,9 +8,10 @@ namespace Web.Gatherings;
 /// <param name="Minutes">Length, 5–240; 30 where absent.</param>
 /// <param name="OpensAt">Unix milliseconds, up to 30 days ahead; now where absent.</param>
 /// <param name="Emergency">Why phones ring in people's quiet hours, too. It is put on record.</param>
+/// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
 public sealed record SummonRequest(
     string? Id, string? Node, bool Subtree, GatheringType? Type, string? Topic, [Optional] bool Activists, [Optional] int? Minutes, [Optional] long? OpensAt,
-    [Optional] bool Sms, Emergency? Emergency = null);
+    [Optional] bool Sms, Emergency? Emergency = null, string? Place = null, bool Guests = false, AgendaItem[]? Agenda = null, string? Recorder = null);
 
 /// <summary>When a planned gathering opens instead, in Unix milliseconds.</summary>
 public sealed record TimeRequest(long OpensAt);
@@ -26,9 +27,20 @@ public sealed record BriefView(
     string Id, string Node, string NodeName, bool Subtree, GatheringType Type, string Topic, GatheringState State, string Summoner,
     DateTimeOffset OpensAt, DateTimeOffset? OpenedAt, DateTimeOffset ClosesAt, DateTimeOffset? ClosedAt, Counts Counts, Mine Mine)
 {
+    public string? Place { get; init; }
+
+    public bool? Guests { get; init; }
+
+    /// <summary>Left out of lists.</summary>
+    public Proceedings? Proceedings { get; init; }
+
     public static BriefView Of(GatheringCharter charter, GatheringTerms terms, Counts counts, Mine mine) => new(
         charter.Id, charter.Node, charter.NodeName, charter.Subtree, charter.Type, charter.Topic, terms.State, charter.SummonerName,
-        charter.OpensAt, terms.OpenedAt, terms.ClosesAt, terms.ClosedAt, counts, mine);
+        charter.OpensAt, terms.OpenedAt, terms.ClosesAt, terms.ClosedAt, counts, mine)
+    {
+        Place = charter.Place.Length > 0 ? charter.Place : null,
+        Guests = charter.Guests ? true : null,
+    };
 }
 
 /// <summary>A page of the log and the seq of the last entry there is.</summary>
@@ -38,13 +50,13 @@ public sealed record LogView(EntryView[] Entries, long Head);
 /// <param name="R">Absolute reaction counters: <c>[seq, emoji, count]</c>.</param>
 public sealed record EntryView(
     long S, EntryKind K, DateTimeOffset At, string? By, string? Name, string? Id, long? To, string? Who, string? Text, PictureView? Pic, long? V,
-    object[][]? R, PollForm? Poll, int[]? C, Quote? Q, ClipRef? Clip, DateTimeOffset? Ed, FileRef? File, bool? Good)
+    object[][]? R, PollForm? Poll, int[]? C, Quote? Q, ClipRef? Clip, DateTimeOffset? Ed, FileRef? File, bool? Good, Proceedings? Proceedings)
 {
     /// <summary>The entry as it may be told (<see cref="Retractions.Told"/>, <see cref="Entry.For"/>).</summary>
     public static EntryView Of(Entry entry) => new(
         entry.Seq, entry.Kind, entry.At, entry.Author, entry.Named, entry.ClientId, entry.Target, entry.Subject, entry.Said,
         PictureView.Of(entry.Picture), entry.Value, entry.Counters?.Select(static c => new object[] { c.Seq, c.Emoji, c.Count }).ToArray(),
-        entry.Poll, entry.Tally, entry.Quote, entry.Clip, entry.EditedAt, entry.File, entry.GoodDeed ? true : null);
+        entry.Poll, entry.Tally, entry.Quote, entry.Clip, entry.EditedAt, entry.File, entry.GoodDeed ? true : null, entry.Proceedings);
 }
 
 /// <summary>A picture by reference.</summary>
@@ -80,14 +92,15 @@ public sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts Co
 /// <summary>One line of the roster as it stands, for officers only. <paramref name="Withheld"/>: who it is is not for this officer.</summary>
 public sealed record RosterLineView(
     string Member, string Name, string Unit, Category Category, Relation Relation, bool Expected, bool Eligible, bool? Granted, Presence Presence,
-    bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld)
+    bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld, bool? OnSite)
 {
     public static RosterLineView Of(RosterStatus status)
     {
         var line = status.Line;
         return new RosterLineView(
             line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible, line.Granted ? true : null, status.Presence,
-            status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null);
+            status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null,
+            line.OnSite ? true : null);
     }
 }
 

@@ -71,7 +71,7 @@ public sealed class NodeRoutes : IRoutes
     /// and the virtual branches and life groups in which the member may summon.
     /// </summary>
     private static async Task<Answer<SummonNodeView[]>> Summonable(
-        HttpContext context, IOrganisationStore organisation, NodeQueries nodes, VirtualQueries virtuals, CancellationToken cancellation)
+        HttpContext context, IOrganisationStore organisation, NodeQueries nodes, VirtualQueries virtuals, Summoning summoning, CancellationToken cancellation)
     {
         if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor)
         {
@@ -80,7 +80,9 @@ public sealed class NodeRoutes : IRoutes
 
         var ids = actor.Offices.Where(o => !Outside.IsOutside(o.Path) && Rights.AskOfficer(actor, o.Path) is null)
             .Select(static o => o.Node).Distinct().ToArray();
-        var summonable = (await nodes.WithBelow(ids, cancellation)).Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree)).ToList();
+        var delegated = await summoning.Delegated(actor);
+        var summonable = (await nodes.WithBelow(ids, cancellation)).Concat((await nodes.WithBelow(delegated, cancellation)).Where(n => delegated.Contains(n.Id)))
+            .Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree)).ToList();
         foreach (var membership in actor.Memberships.Where(m => Outside.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null))
         {
             if (await virtuals.One(membership.Node, cancellation) is { } found)

@@ -48,15 +48,16 @@ public sealed class GatewayListener(HubConnections connections, ActorReader acto
     }
 
     /// <inheritdoc />
-    public Task News(GatheringNews news)
+    public async Task News(GatheringNews news)
     {
         // First, so that a connection made from here on reads anew, and one made before is pushed to below.
         board.Forget();
         var only = news.Only is { } some ? new HashSet<string>(some, StringComparer.Ordinal) : null;
+        var invited = await board.Invited(news.Gathering.Charter, connections.All.Select(static it => it.Member));
         var encoded = new Dictionary<Mine, ReadyMessage>();
         foreach (var connection in connections.All)
         {
-            if (NewsScope.Of(news.Gathering.Charter, connection.Actor) is not { } mine
+            if (NewsScope.Of(news.Gathering.Charter, news.Gathering.Terms, connection.Actor, invited) is not { } mine
                 || (only is not null && !only.Contains(connection.Member) && !mine.Officer))
             {
                 continue;
@@ -69,8 +70,6 @@ public sealed class GatewayListener(HubConnections connections, ActorReader acto
 
             connection.Push(message);
         }
-
-        return Task.CompletedTask;
     }
 
     private static void Push(LiveConnection[] devices, ReadyMessage message)

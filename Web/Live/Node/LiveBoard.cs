@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Grains.Gatherings;
 using Grains.Rules;
 using Storage.Queries;
@@ -33,13 +34,26 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
         var mine = new List<LiveBrief>();
         foreach (var summary in live)
         {
-            if (NewsScope.Of(summary.Charter, actor) is { } standing)
+            if (NewsScope.Of(summary.Charter, summary.Terms, actor, await Invited(summary.Charter, [actor.Member])) is { } standing)
             {
                 mine.Add(new LiveBrief(new GatheringBrief(summary.Charter, summary.Terms, Counts(summary)), standing));
             }
         }
 
         return mine;
+    }
+
+    /// <summary>Who is invited, for the kinds where only the database knows. Null for other kinds, and while it is away.</summary>
+    public async ValueTask<Dictionary<string, bool>?> Invited(GatheringCharter charter, IEnumerable<string> members)
+    {
+        try
+        {
+            return charter.Type.SpansUnits() ? await gatherings.Invited(charter.Id, [.. members.Distinct()]) : null;
+        }
+        catch (DbException)
+        {
+            return null;
+        }
     }
 
     /// <summary>What was read, or is being read, may lack what the news is of.</summary>

@@ -8,10 +8,11 @@ namespace Web.Live.Node;
 public static class NewsScope
 {
     /// <summary>How the member stands to it; null where it is not for this member.</summary>
-    public static Mine? Of(GatheringCharter charter, Actor actor)
+    /// <param name="invited">For kinds that span units: <see cref="GatheringQueries.Invited"/>.</param>
+    public static Mine? Of(GatheringCharter charter, GatheringTerms terms, Actor actor, Dictionary<string, bool>? invited)
     {
         var officer = RosterScope.IsOfficer(charter, actor);
-        var expected = RosterScope.Covers(charter, actor);
-        return expected is not null || officer ? new Mine(expected == true, null, officer) : null;
+        var expected = invited is not null && invited.TryGetValue(actor.Member, out var counts) ? counts : RosterScope.Covers(charter, actor);
+        return expected is not null || officer || actor.Member == terms.Proceedings.Recorder?.Member ? new Mine(expected == true, null, officer) : null;
     }
 }

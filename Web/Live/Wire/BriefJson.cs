@@ -34,6 +34,16 @@ public static class BriefJson
         Time(writer, "openedAt"u8, terms.OpenedAt);
         writer.WriteNumber("closesAt"u8, terms.ClosesAt.ToUnixTimeMilliseconds());
         Time(writer, "closedAt"u8, terms.ClosedAt);
+        if (charter.Place.Length > 0)
+        {
+            writer.WriteString("place"u8, charter.Place);
+        }
+
+        if (charter.Guests)
+        {
+            writer.WriteBoolean("guests"u8, true);
+        }
+
         Write(writer, counts);
         if (mine is not null)
         {

@@ -65,6 +65,16 @@ public static class EntryJson
         writer.WriteEndObject();
     }
 
+    /// <summary>The property <c>proceedings</c>, unless there are none.</summary>
+    public static void Write(Utf8JsonWriter writer, Proceedings? proceedings)
+    {
+        if (proceedings?.ToJson() is { } json)
+        {
+            writer.WritePropertyName("proceedings"u8);
+            writer.WriteRawValue(json, skipInputValidation: true);
+        }
+    }
+
     private static void Fields(Utf8JsonWriter writer, Entry entry, bool hidden)
     {
         // Only what a member said can be hidden; a decision that is named by mistake stays on record.
@@ -121,6 +131,7 @@ public static class EntryJson
 
         Optional(writer, "ed"u8, hidden ? null : entry.EditedAt?.ToUnixTimeMilliseconds());
         Optional(writer, "v"u8, entry.Value);
+        Write(writer, entry.Proceedings);
         if (entry.Counters is { } counters)
         {
             Counters(writer, counters);

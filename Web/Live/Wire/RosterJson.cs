@@ -18,6 +18,11 @@ public static class RosterJson
         writer.WriteString("relation"u8, EnumNames.Of(line.Relation));
         writer.WriteBoolean("expected"u8, line.Expected);
         writer.WriteBoolean("eligible"u8, line.Eligible);
+        if (line.OnSite)
+        {
+            writer.WriteBoolean("onSite"u8, true);
+        }
+
         if (line.Granted)
         {
             writer.WriteBoolean("granted"u8, true);

@@ -43,6 +43,7 @@ public sealed record SharedSnapshot(byte[] Open, byte[] Muted, RoomState State)
             writer.WriteEndArray();
             writer.WritePropertyName("floor"u8);
             FloorJson.Write(writer, of.state.Floor);
+            EntryJson.Write(writer, of.state.Proceedings);
             if (of.state.Rules is { } rules)
             {
                 writer.WriteStartObject("rules"u8);
