@@ -9,18 +9,32 @@ const replace = vi.fn()
 vi.mock('vue-router', () => ({ useRouter: () => ({ replace }) }))
 beforeAll(async () => {
   await useLocale('zh')
-  await useWords(['summon'])
+  await useWords(['summon', 'agenda'])
 })
 afterEach(() => vi.unstubAllGlobals())
 
 const NODE = { id: 'n', name: '远山', members: 46, subtreeMembers: 46 }
+
+const KINDS = [
+  { type: 'flash', agenda: [], hasScope: true },
+  { type: 'branchMeeting', agenda: [{ title: '到会情况' }, { title: '表决' }], votes: true },
+  { type: 'branchCommittee', agenda: [], refusal: { rule: 'kind.small-committee', zh: '委员不足 3 人', en: '' } },
+]
+
+function answer(path: string, node: typeof NODE) {
+  if (path.includes('meeting-kinds')) return { kinds: KINDS }
+  if (!path.includes('meeting-preview')) return [node]
+  const vote = path.includes('branchMeeting') ? { base: 13, present: 7, ayes: 7 } : undefined
+  const names = [{ member: 'm-1', name: '王富' }]
+  return { expected: node.subtreeMembers, invited: node.subtreeMembers, names, gaps: { count: 0 }, vote }
+}
 
 it('asks for an SMS only where the hub can send one, and for the reason of an emergency', async () => {
   const sent: string[] = []
   let channels = ['weCom']
   vi.stubGlobal('fetch', (path: string, init?: RequestInit) => {
     if (init?.method === 'POST') sent.push(String(init.body))
-    return Promise.resolve(Response.json(path === '/api/channels' ? channels : [NODE]))
+    return Promise.resolve(Response.json(path === '/api/channels' ? channels : answer(path, NODE)))
   })
   const open = async () => {
     const it = mount(Summon, { global: { plugins: [i18n, createPinia()] } })
@@ -44,7 +58,7 @@ async function page(members: number, subtreeMembers: number) {
   const sent: string[] = []
   vi.stubGlobal('fetch', (path: string, init?: RequestInit) => {
     if (init?.method === 'POST') sent.push(path)
-    return Promise.resolve(Response.json([{ id: 'n', name: '远山', members, subtreeMembers }]))
+    return Promise.resolve(Response.json(answer(path, { ...NODE, members, subtreeMembers })))
   })
   const it = mount(Summon, { global: { plugins: [i18n, createPinia()] } })
   await flushPromises()
@@ -60,6 +74,17 @@ it('calls a branch at once, and asks before it calls thousands', async () => {
   expect(it.find('[data-testid=ask-confirm]').text()).toBe('召集 10,730 人')
   await it.find('dialog form').trigger('submit')
   expect(sent.length).toBe(1)
+})
+
+it('lets the kind decide the scope, the agenda and what a vote needs, and says why a kind is missing', async () => {
+  const { it } = await page(5, 60)
+  await it.find('[data-testid=summon-kind-branchMeeting]').setValue(true)
+  await flushPromises()
+  expect(it.findAll('[name=scope]')).toEqual([])
+  expect(it.findAll<HTMLInputElement>('[data-testid=agenda-title]').map((it) => it.element.value)).toEqual(['到会情况', '表决'])
+  expect(it.find('[data-testid=summon-expected]').text()).toContain('王富')
+  expect(it.find('[data-testid=summon-gate]').text()).toBe('表决需 7 人到会、7 票赞成')
+  expect(it.find('[data-testid=summon-not-offered]').text()).toContain('委员不足 3 人')
 })
 
 it('offers this level alone only where it leaves somebody out and calls somebody', async () => {

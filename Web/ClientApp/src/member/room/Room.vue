@@ -7,6 +7,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
+import { useWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
 import Composer from './Composer.vue'
@@ -23,19 +24,23 @@ const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
 const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
 const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
+const withWords = async <T,>(part: Promise<T>) => (await Promise.all([part, useWords(['agenda'])]))[0]
+const CurrentItem = defineAsyncComponent(() => withWords(import('@/member/agenda/CurrentItem.vue')))
+const AgendaPane = defineAsyncComponent(() => withWords(import('@/member/agenda/AgendaPane.vue')))
 /** The topic of every gathering that is opened from a study item. Other rooms need not ask for one. */
 const STUDY_TOPIC = '一起学'
 
 const props = defineProps<{ id: string; at?: string }>()
 const room = useRoom(props.id)
 useRead(props.id, 'soon')
-const { phase, brief, isOpen, seat, meMuted, asked } = room
+const { phase, brief, isOpen, seat, meMuted, asked, proceedings } = room
 const wide = useWide(768)
 const panes = useWide(1200)
 const more = ref(false)
 const replyTo = shallowRef<RoomMessage>()
 const refusal = ref<Refusal>()
 const mayWrite = computed(() => isOpen.value && seat.value?.maySpeak !== false && !meMuted.value)
+const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.study))
 const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
 </script>
 
@@ -56,9 +61,10 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
       <aside v-if="wide"><Loading :rows="6" /></aside>
     </div>
     <div v-else class="panes">
-      <aside v-if="panes" :aria-label="$t('room.hall')"><HallPane :room="room" /></aside>
+      <aside v-if="panes" :aria-label="$t('room.hall')"><HallPane :room="room" /><AgendaPane v-if="proceedings.agenda.length" :room="room" /></aside>
       <section class="middle" :aria-label="$t('room.log')">
-        <StudiedItem v-if="brief.topic === STUDY_TOPIC" class="top" :gathering="id" />
+        <CurrentItem v-if="proceedings.agenda.length || proceedings.observers.length" class="top" :room="room" />
+<StudiedItem v-if="brief.topic === STUDY_TOPIC || hasMaterial" :key="proceedings.current" class="top" :gathering="id" />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"

@@ -121,6 +121,7 @@ export function useRoom(id: string, watching = false) {
     brief,
     items: read(() => session.log.items),
     counts: read(() => session.log.counts),
+    proceedings: read(() => session.log.proceedings),
     notices: read(() => session.log.notices),
     decisions: read(() => session.log.decisions),
     polls,

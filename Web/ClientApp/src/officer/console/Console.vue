@@ -6,6 +6,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import Agenda from './Agenda.vue'
 import Decide from './Decide.vue'
 import Polls from './Polls.vue'
 import Questions from './Questions.vue'
@@ -63,6 +64,7 @@ const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
         <div :class="wide ? 'panes console' : 'alone'">
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
           <div v-if="shows('order')" class="pane stack">
+            <Agenda :view="view" :live="live" />
             <Queue v-if="live" :room="room" />
             <Polls :room="room" :live="live" :over="false" />
             <Quorum v-if="live" :counts="counts" />

@@ -3,10 +3,12 @@ import { defineAsyncComponent } from 'vue'
 import { exportPath } from '@/shared/api/gatherings'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Gists from '@/member/agenda/Gists.vue'
 import MinutesPanel from '@/member/minutes/MinutesPanel.vue'
 import Figures from './Figures.vue'
 import Flags from './Flags.vue'
 import Polls from './Polls.vue'
+import Proof from './Proof.vue'
 import Questions from './Questions.vue'
 import Roster from './Roster.vue'
 import Split from './Split.vue'
@@ -16,7 +18,7 @@ import type { ConsoleView } from './useConsole'
 const props = defineProps<{ view: ConsoleView }>()
 const Charts = defineAsyncComponent(() => import('./Charts.vue'))
 const { t } = useFormat()
-const { id, brief, counts, timeline, chartsStale, room, roster, state } = props.view
+const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedings, chairing } = props.view
 </script>
 
 <template>
@@ -30,9 +32,14 @@ const { id, brief, counts, timeline, chartsStale, room, roster, state } = props.
       </div>
     </div>
     <div class="stack">
+      <section v-if="state === 'closed' && proceedings.agenda.length" class="card stack">
+        <h2>{{ t('agenda.title') }}</h2>
+        <Gists :gathering="id" :proceedings="proceedings" all />
+      </section>
       <section v-if="counts" class="card stack">
         <h2>{{ t('console.figures') }}</h2>
         <Figures :counts="counts" />
+<Proof v-if="chairing?.proof" :proof="chairing.proof" />
         <div class="row">
           <a class="button slim" :href="exportPath(id, 'csv')" download data-testid="export-csv">{{
             t('console.exportCsv')

@@ -1,8 +1,11 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { LIMITS, type RosterLine } from '@/shared/api/wire'
+import { post } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type Refusal, type RosterLine } from '@/shared/api/wire'
 import { handOn } from '@/shared/components/handOn'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -25,6 +28,12 @@ const excusing = shallowRef<RosterLine>()
 
 const excuse = (reason: string) => props.room.run('Excuse', excusing.value?.member, reason)
 const missing = (it: RosterLine) => props.live && it.presence === 'absent' && it.expected && !it.withheld
+const failed = shallowRef<Refusal>()
+async function mark({ member, onSite }: RosterLine) {
+  const marking = post('/api/gatherings/{id}/on-site', { member, on: !onSite }, { id: props.room.id })
+  failed.value = await marking.then(() => undefined, refusalOf)
+}
+
 /** What is special about somebody: their unit only where several are here. */
 function about(it: RosterLine): string {
   return [
@@ -32,12 +41,13 @@ function about(it: RosterLine): string {
       it.presence === 'absent' &&
       it.remindedAt &&
       t('console.remindedAt', { t: clock(it.remindedAt) }),
+    props.live && it.onSite && t('console.onSite'),
     it.unit !== props.room.brief.value?.nodeName && it.unit,
     filter.value === 'all' && term('presence', it.presence),
     it.category !== 'full' && term('category', it.category),
-    it.relation !== 'registered' && t('terms.unregistered'),
+    it.category !== 'guest' && it.relation !== 'registered' && t('terms.unregistered'),
     it.granted && t('console.granted'),
-    !it.eligible && t('console.notEligible'),
+    it.expected && !it.eligible && props.room.brief.value?.type !== 'secretaries' && t('console.notEligible'),
     it.presence === 'present' && t('console.minutesIn', { n: wholeMinutes(it.seconds) }),
     it.presence === 'present' && props.live && !it.inside && t('console.leftRoom'),
     it.reason,
@@ -65,6 +75,7 @@ function about(it: RosterLine): string {
       />
     </div>
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load()" />
+<RefusalNote :refusal="failed" />
     <p v-if="!shown.length && !busy && !refusal" class="small quiet">{{ t('console.noLines') }}</p>
     <ul>
       <li
@@ -79,6 +90,16 @@ function about(it: RosterLine): string {
           <b>{{ line.withheld ? t('console.withheld') : line.name }}</b>
           <p class="tiny quiet">{{ about(line) }}</p>
         </div>
+        <button
+          v-if="live && !line.withheld"
+          type="button"
+          class="button soft slim"
+          :aria-label="t(line.onSite ? 'console.offSiteFor' : 'console.onSiteFor', { name: line.name })"
+          data-testid="roster-on-site"
+          @click="mark(line)"
+        >
+          {{ t(line.onSite ? 'console.offSite' : 'console.onSite') }}
+        </button>
         <template v-if="missing(line)">
           <button
             v-if="!isReminded(line, now)"
@@ -141,13 +162,14 @@ select {
 }
 ul {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(min(100%, 15.5rem), 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 19rem), 1fr));
   column-gap: 24px;
   /* Lines stand between the rows only. */
   clip-path: inset(0 -8px -8px);
 }
 li {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: 4px;
   min-height: 3rem;
@@ -157,7 +179,7 @@ li {
 }
 li > div {
   flex: 1;
-  min-width: 0;
+  min-width: 5rem;
   line-height: 1.3;
 }
 .slim {

@@ -1,6 +1,8 @@
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
 import { readGathering, readTimeline } from '@/shared/api/gatherings'
+import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
+import type { ChairingView, Proceedings } from '@/shared/api/schema'
 import type { Brief, Counts, Refusal, Timeline } from '@/shared/api/wire'
 import { useEvent } from '@/shared/live/useEvent'
 import { useRoom } from '@/member/room/useRoom'
@@ -13,6 +15,8 @@ const DELTA_MS = 2_000
 export function useConsole(id: string) {
   const brief = shallowRef<Brief>()
   const timeline = shallowRef<Timeline>()
+  const chairing = shallowRef<ChairingView>()
+  const planned = shallowRef<Proceedings>()
   const counts = shallowRef<Counts>()
   const refusal = ref<Refusal>()
   const chartsStale = ref(false)
@@ -36,12 +40,16 @@ export function useConsole(id: string) {
 
   const roster = useRoster(id, room.seat, (next) => (counts.value = next), chartsSoon)
 
+  const readChairing = async () => (chairing.value = await get('/api/gatherings/{id}/chair', { id }))
+
   async function load() {
     try {
       brief.value = await readGathering(id)
+      planned.value = brief.value.proceedings
       counts.value ??= brief.value.counts
       refusal.value = undefined
       if (brief.value.state !== 'planned') void refreshCharts()
+      await readChairing()
     } catch (error) {
       refusal.value = refusalOf(error)
     }
@@ -53,6 +61,7 @@ export function useConsole(id: string) {
     brief.value = news.gathering
     counts.value = news.gathering.counts
     void roster.load()
+    readChairing().catch(() => undefined)
     chartsSoon()
   })
   // Frames carry the four figures each second; who may vote comes with the roster.
@@ -66,6 +75,11 @@ export function useConsole(id: string) {
     const known = brief.value?.state
     return known === 'signed' ? known : (room.brief.value?.state ?? known)
   })
+  const proceedings = computed(() => (!room.brief.value && planned.value) || room.proceedings.value)
+  /** Whether I lead the meeting now. Only kinds that vote have a single chair. */
+  const chairs = computed(
+    () => !!chairing.value && (!chairing.value.chairs.length || (proceedings.value.chair ?? chairing.value.chair).member === room.me),
+  )
   const closesAt = computed(() => room.brief.value?.closesAt ?? brief.value?.closesAt ?? 0)
   const timer = setInterval(() => state.value === 'open' && void refreshCharts(), CHARTS_MS)
   onUnmounted(() => {
@@ -77,6 +91,9 @@ export function useConsole(id: string) {
     id,
     brief,
     counts,
+    proceedings,
+    chairing,
+    chairs,
     timeline,
     chartsStale,
     refusal,

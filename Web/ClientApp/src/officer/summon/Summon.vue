@@ -1,16 +1,16 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
+import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
-import type { SummonRequest } from '@/shared/api/schema'
+import type { AgendaItem, StudyBrief, SummonRequest } from '@/shared/api/schema'
 import { LIMITS, type GatheringType, type Refusal, type SummonNode } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { vFault } from '@/shared/components/faults'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import Seats from '@/shared/components/Seats.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -20,8 +20,13 @@ import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { useWide } from '@/shared/components/useWide'
+import AgendaEditor from './AgendaEditor.vue'
+import Delegation from './Delegation.vue'
+import Expected from './Expected.vue'
+import KindChoice from './KindChoice.vue'
+import { useOffer } from './useOffer'
 
-const TYPES: GatheringType[] = ['flash', 'branchMeeting', 'lesson', 'democraticLife', 'themeDay']
 const LENGTHS = [15, 30, 45, 60, 90, 120]
 const DEFAULT_MINUTES = 30
 const LEAD_MS = 30 * 60_000
@@ -29,6 +34,7 @@ const LEAD_MS = 30 * 60_000
 const MANY = 100
 
 const { t, term, count, dayClock } = useFormat()
+const beside = useWide(1200)
 const router = useRouter()
 const now = useNowStore()
 const session = useSession()
@@ -45,6 +51,9 @@ const minutes = ref(DEFAULT_MINUTES)
 const planned = ref(false)
 const opensAt = ref(toField(serverNow() + LEAD_MS))
 const activists = ref(false)
+const guests = ref(false)
+const place = ref('')
+const recorder = ref('')
 const sms = ref(false)
 const REASONS = ['disaster', 'accident', 'health', 'order'] as const
 const urgent = ref(false)
@@ -61,15 +70,36 @@ const node = computed(() => nodes.value?.find((it) => it.id === nodeId.value))
 /** There is a choice only where people belong to the organisation itself and others to those below. */
 const layered = computed(() => !!node.value?.members && node.value.subtreeMembers > node.value.members)
 const below = computed(() => subtree.value || !layered.value)
-const people = computed(() => (below.value ? node.value?.subtreeMembers : node.value?.members) ?? 0)
-const called = computed(() =>
-  t(people.value > (node.value?.members ?? 0) ? 'summon.withBelow' : 'summon.onlyHere', {
-    name: node.value?.name ?? '',
-  }),
+const members = computed(() => (below.value ? node.value?.subtreeMembers : node.value?.members) ?? 0)
+
+const offered = useOffer(nodeId, type, below, activists)
+const { offer, kind, preview } = offered
+const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal)
+const people = computed(() => preview.value?.invited ?? members.value)
+/** People are called by their post, so their units say more than the organisation does. */
+const ofPosts = computed(() => ['branchCommittee', 'partyCommittee', 'democraticLife', 'secretaries'].includes(type.value))
+const called = computed(() => {
+  const scope = members.value > (node.value?.members ?? 0) ? 'withBelow' : 'onlyHere'
+  return t(`summon.${kind.value?.hasScope ? scope : 'byKind'}`, { name: node.value?.name ?? '' })
+})
+
+const agenda = shallowRef<AgendaItem[]>([])
+let untouched = agenda.value
+// An agenda that was edited survives a change of kind.
+watch(kind, (next) => {
+  if (agenda.value === untouched || !agenda.value.length) agenda.value = untouched = next?.agenda ?? []
+})
+watch(preview, (next) => next?.names.some((it) => it.member === recorder.value) || (recorder.value = ''))
+const material = shallowRef<StudyBrief[]>()
+onMounted(() =>
+  get('/api/study')
+    .then((week) => (material.value = week.items.filter((it) => it.title)))
+    .catch(() => undefined),
 )
+const groupStudy = computed(() => type.value === 'flash' && nodeId.value.startsWith('b-') && agenda.value.some((it) => it.study))
 const past = computed(() => planned.value && !(fromField(opensAt.value) > serverNow()))
 
-const said = computed(() => topic.value.trim() || t('summon.topicDefault', { name: node.value?.name ?? '' }))
+const said = computed(() => topic.value.trim() || term('type', type.value))
 
 async function load() {
   try {
@@ -91,7 +121,8 @@ async function send() {
   await router.replace(brief.state === 'open' ? `/room/${brief.id}` : '/')
 }
 const { busy, refusal, submit: sendNow } = useSubmit(send)
-function call(it: Call) {
+async function call(it: Call) {
+  await offered.settled()
   wanted.value = it
   asking.value = people.value >= MANY
   if (!asking.value) return sendNow()
@@ -109,6 +140,10 @@ function submit() {
     minutes: minutes.value,
     activists: activists.value,
     sms: sms.value,
+    guests: guests.value && kind.value?.takesGuests,
+    place: place.value.trim(),
+    agenda: agenda.value,
+    recorder: recorder.value || undefined,
     emergency: urgent.value ? reason.value : undefined,
     opensAt: planned.value ? fromField(opensAt.value) : undefined,
   })
@@ -121,14 +156,14 @@ function submit() {
       <header class="spread">
         <h1>{{ t('summon.title') }}</h1>
         <button
-          v-if="node"
+          v-if="node && mayFlash"
           type="button"
           class="button"
           :aria-busy="busy"
           data-testid="summon-quick"
           @click="quick"
         >
-          <Icon name="now" />{{ t('summon.quick', { n: count(people), minutes: DEFAULT_MINUTES }) }}
+          <Icon name="now" />{{ t('summon.quick', { n: count(members), minutes: DEFAULT_MINUTES }) }}
         </button>
       </header>
       <template v-if="!nodes">
@@ -136,26 +171,17 @@ function submit() {
         <Loading v-else :rows="6" />
       </template>
       <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
+<Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
       <form v-else class="stack" @submit.prevent="submit">
-        <div class="field">
-          <label for="topic">{{ t('summon.topic') }}</label>
-          <input
-            id="topic"
-            v-model="topic"
-            class="input"
-            required
-            :placeholder="t('summon.topicHint')"
-            data-testid="summon-topic"
-          />
-          <TooLong :text="topic" :most="LIMITS.topic" />
-        </div>
+<KindChoice v-if="offer" v-model="type" :kinds="offer.kinds" />
+<StateBlock v-if="offered.refusal.value" :refusal="offered.refusal.value" retry @retry="offered.load()" />
         <div class="field">
           <label for="node">{{ t('summon.node') }}</label>
           <select id="node" v-model="nodeId" class="input" data-testid="summon-node">
             <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
           </select>
         </div>
-        <fieldset v-if="node && layered">
+        <fieldset v-if="node && layered && kind?.hasScope">
           <legend class="legend">{{ t('summon.scope') }}</legend>
           <div class="choices">
             <label class="choice">
@@ -168,14 +194,37 @@ function submit() {
             </label>
           </div>
         </fieldset>
-        <fieldset>
-          <legend class="legend">{{ t('summon.type') }}</legend>
-          <div class="choices">
-            <label v-for="it in TYPES" :key="it" class="choice">
-              <input v-model="type" type="radio" name="type" :value="it" /><span>{{ term('type', it) }}</span>
-            </label>
-          </div>
-        </fieldset>
+<Expected v-if="preview && !beside" :preview="preview" :with-units="ofPosts" />
+        <div class="field">
+          <label for="topic">{{ t('summon.topic') }}</label>
+          <input
+            id="topic"
+            v-model="topic"
+            class="input"
+            required
+            :placeholder="t('summon.topicHint')"
+            data-testid="summon-topic"
+          />
+          <TooLong :text="topic" :most="LIMITS.topic" />
+        </div>
+<fieldset>
+<legend class="legend">{{ t('agenda.title') }}</legend>
+<AgendaEditor v-model="agenda" :steps="ofPosts && kind?.votes ? kind.agenda : undefined" :material="material" />
+<p v-if="groupStudy" class="tiny quiet">{{ t('summon.groupStudy') }}</p>
+</fieldset>
+<div v-if="agenda.length && preview?.names.length" class="field">
+<label for="recorder">{{ t('summon.recorder') }}</label>
+<select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
+<option value="">{{ t('summon.unnamed') }}</option>
+<option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
+</select>
+</div>
+<Delegation v-if="offer" :node="offer.id" :stand-ins="kind?.votes ? offer.standIns : undefined" :centre="offer.centre" @changed="offered.load()" />
+<div class="field">
+<label for="place">{{ t('summon.place') }}</label>
+<input id="place" v-model="place" class="input" data-testid="summon-place" />
+<TooLong :text="place" :most="LIMITS.topic" />
+</div>
         <fieldset>
           <legend class="legend">{{ t('summon.minutes') }}</legend>
           <div class="choices">
@@ -206,7 +255,8 @@ function submit() {
             data-testid="summon-opens-at"
           />
         </div>
-        <label class="row check"
+        <label v-if="kind?.takesGuests" class="row check"><input v-model="guests" type="checkbox" data-testid="summon-guests" />{{ t('summon.openToGuests') }}</label>
+<label v-if="kind?.takesActivists" class="row check"
           ><input v-model="activists" type="checkbox" />{{ t('summon.activists') }}</label
         >
         <label v-if="canText" class="row check"
@@ -230,12 +280,10 @@ function submit() {
       </form>
     </div>
     <aside v-if="node" class="stack">
-      <h2>{{ t('summon.called') }}</h2>
-      <Seats :expected="people" />
-      <p class="small quiet">
-        {{ called }}
-        <template v-if="activists">{{ t('summon.guests') }}</template>
-      </p>
+<template v-if="preview && beside">
+<h2>{{ t('summon.called') }}</h2>
+<Expected :preview="preview" :with-units="ofPosts" />
+</template>
       <h2>{{ t('summon.read') }}</h2>
       <div class="card main" data-testid="summon-preview">
         <p class="running small">{{ t('now.summoned', { who: node.name }) }}</p>

@@ -1,3 +1,4 @@
+import type { Proceedings } from '@/shared/api/schema'
 import {
   LIMITS,
   type Brief,
@@ -27,6 +28,8 @@ import {
   type RoomMessage,
 } from './roomItem'
 
+const NO_PROCEEDINGS: Proceedings = { agenda: [], current: 0, observers: [], formerChairs: [] }
+
 /** What to do after a frame: nothing, ask for what is missing, or start over because the history is another one. */
 export type Verdict = 'ok' | 'gap' | 'epoch'
 
@@ -53,6 +56,7 @@ export class RoomLog {
   polls: Poll[] = []
   floor: Floor = EMPTY_FLOOR
   questions: Question[] = []
+  proceedings = NO_PROCEEDINGS
   rules?: PostingRules
   /** What stays on top of a chat. */
   notices: RoomMessage[] = []
@@ -87,6 +91,7 @@ export class RoomLog {
     this.decisions = [...snapshot.decisions]
     this.polls = [...snapshot.polls]
     this.floor = snapshot.floor
+    this.proceedings = snapshot.proceedings ?? NO_PROCEEDINGS
     this.rules = snapshot.rules ?? undefined
     this.questions = [...snapshot.questions]
     this.items = snapshot.messages.flatMap(toItem)
@@ -103,6 +108,7 @@ export class RoomLog {
   seed(brief: Brief, entries: Message[], head: number): void {
     this.brief = brief
     this.counts = brief.counts
+    this.proceedings = brief.proceedings ?? NO_PROCEEDINGS
     this.items = entries.flatMap(toItem)
     this.decisions = entries.filter((it) => it.k === 'decision')
     this.polls = entries.reduce(applyPoll, [] as Poll[])
@@ -190,6 +196,7 @@ export class RoomLog {
   private apply(entry: Message): void {
     this.polls = applyPoll(this.polls, entry)
     this.floor = applyFloor(this.floor, entry)
+    if (entry.k === 'proceedings') this.proceedings = entry.proceedings ?? NO_PROCEEDINGS
     this.questions = applyQuestion(this.questions, entry)
     if (entry.k === 'message') {
       const message = toMessage(entry)

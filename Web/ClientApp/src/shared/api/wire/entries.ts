@@ -1,3 +1,4 @@
+import type { Proceedings } from '../schema'
 import type { Clip, EntryKind, Picture, PollForm, SentFile } from './answers'
 
 /** Entries of a room and what stands on them (docs/protocol.md §3). */
@@ -25,6 +26,7 @@ export interface Entry {
   ed?: number | null
   poll?: PollForm | null
   c?: number[] | null
+  proceedings?: Proceedings
 }
 /** The opening of a poll with how it stands; `v` may answer. `counts` is absent while ballots are sealed. */
 export interface Poll extends Entry {

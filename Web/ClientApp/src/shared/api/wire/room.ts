@@ -1,4 +1,4 @@
-import type { Worth } from '../schema'
+import type { Proceedings, Worth } from '../schema'
 import type { Brief, Counts, Refusal } from './answers'
 import type { Entry, Floor, Message, Poll, PostingRules, Question } from './entries'
 
@@ -14,6 +14,7 @@ export interface Snapshot {
   messages: Message[]
   polls: Poll[]
   floor: Floor
+  proceedings?: Proceedings
   /** The posting rules that hold here. */
   rules?: PostingRules | null
   questions: Question[]

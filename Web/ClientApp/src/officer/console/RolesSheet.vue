@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { readRoster } from '@/shared/api/gatherings'
+import { get, post } from '@/shared/api/http'
+import type { NamedPerson } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useList } from '@/shared/pages/useList'
+import type { ConsoleView } from './useConsole'
+
+/** Names the 记录人 and hands over the chair. */
+const props = defineProps<{ view: ConsoleView }>()
+const emit = defineEmits<{ close: [] }>()
+const { id, brief, proceedings, chairing, room } = props.view
+const chair = ref(room.me)
+const recorder = ref(proceedings.value.recorder)
+
+// A committee's 记录人 is often not on its roster. Not every chair may list the organisation's members, though.
+const { items, refusal, word } = useList<NamedPerson>(async (q) => {
+  const [roster, members] = await Promise.all([
+    readRoster(id, undefined, undefined, q),
+    get('/api/nodes/{id}/members', { id: brief.value!.node, q }).catch(() => undefined),
+  ])
+  return { items: [...roster.lines.filter((it) => it.category !== 'guest'), ...(members?.lines ?? [])] }
+})
+
+const people = computed(() => {
+  const found = [...(items.value ?? []), ...(recorder.value ? [recorder.value] : [])].filter((it) => it.name)
+  return [...new Map(found.map((it) => [it.member, it])).values()]
+})
+
+async function save() {
+  await post('/api/gatherings/{id}/recorder', { member: recorder.value?.member }, { id })
+  if (chair.value !== room.me) await post('/api/gatherings/{id}/chair', { member: chair.value }, { id })
+  await props.view.load()
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet :title="$t('console.roles.title')" :confirm="$t('act.save')" testid="roles-save" :fault="refusal" :run="save" @close="emit('close')">
+    <div v-if="chairing && chairing.chairs.length > 1" class="field">
+      <label for="chair">{{ $t('console.roles.chair') }}</label>
+      <select id="chair" v-model="chair" class="input">
+        <option v-for="it in chairing.chairs" :key="it.member" :value="it.member">{{ it.name }}</option>
+      </select>
+    </div>
+    <div class="field">
+      <label for="recorder">{{ $t('summon.recorder') }}</label>
+      <input
+        v-model="word"
+        class="input"
+        type="search"
+        :placeholder="$t('console.search')"
+        :aria-label="$t('console.search')"
+        @keydown.enter.prevent
+      />
+      <select id="recorder" v-model="recorder" class="input">
+        <option :value="undefined">{{ $t('summon.unnamed') }}</option>
+        <option v-for="it in people" :key="it.member" :value="it">{{ it.name }}</option>
+      </select>
+    </div>
+  </FormSheet>
+</template>

@@ -1,0 +1,123 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import type { AgendaItem } from '@/shared/api/schema'
+import { LIMITS } from '@/shared/api/wire'
+import Icon from '@/shared/components/Icon.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Edits an agenda. Its page loads the words `agenda`. */
+const props = defineProps<{
+  /** So many items at the start can't be changed any more. */
+  fixed?: number
+  /** The steps that a committee repeats for each topic. */
+  steps?: AgendaItem[]
+  /** Study items that can be put on the agenda. */
+  material?: { id: string; title: string }[]
+}>()
+const items = defineModel<AgendaItem[]>({ required: true })
+const MOST = 20
+const { t } = useFormat()
+const list = ref<HTMLElement>()
+const first = computed(() => props.fixed ?? 0)
+const free = computed(() => MOST - items.value.length)
+
+function splice(at: number, remove: number, ...added: AgendaItem[]) {
+  items.value = [...items.value.slice(0, at), ...added, ...items.value.slice(at + remove)]
+}
+
+async function add(...added: AgendaItem[]) {
+  const at = items.value.length
+  splice(at, 0, ...added)
+  await nextTick()
+  list.value?.children[at]?.querySelector('input')?.focus()
+}
+
+function addTopic(steps: AgendaItem[]) {
+  const n = Math.ceil(items.value.length / steps.length) + 1
+  return add(...steps.map((it) => ({ title: t('agenda.topic', { n, step: it.title }) })))
+}
+
+function addStudy(select: HTMLSelectElement) {
+  const { id, title } = props.material!.find((it) => it.id === select.value)!
+  select.value = ''
+  return add({ title: [...t('agenda.studyTitle', { title })].slice(0, LIMITS.topic).join(''), study: id })
+}
+</script>
+
+<template>
+  <div class="stack">
+    <ol v-show="items.length" ref="list">
+      <li v-for="(item, index) in items" :key="index">
+        <span class="small quiet number">{{ index + 1 }}</span>
+        <div v-if="index < first" class="quiet">{{ item.title }}</div>
+        <template v-else>
+          <div>
+            <input
+              class="input"
+              required
+              :value="item.title"
+              :aria-label="t('agenda.item', { n: index + 1 })"
+              data-testid="agenda-title"
+              @input="splice(index, 1, { ...item, title: ($event.target as HTMLInputElement).value })"
+              @keydown.enter.prevent
+            />
+            <TooLong :text="item.title" :most="LIMITS.topic" />
+            <p v-if="item.study" class="tiny quiet">{{ t('agenda.material') }}</p>
+          </div>
+          <button
+            type="button"
+            class="icon"
+            :class="{ unseen: index === first }"
+            :aria-label="t('agenda.up', { n: index + 1 })"
+            @click="splice(index - 1, 2, item, items[index - 1]!)"
+          >
+            <Icon name="up" />
+          </button>
+          <button type="button" class="icon" :aria-label="t('agenda.remove', { n: index + 1 })" @click="splice(index, 1)">
+            <Icon name="close" />
+          </button>
+        </template>
+      </li>
+    </ol>
+    <div v-if="free > 0" class="row">
+      <button type="button" class="button slim" data-testid="agenda-add" @click="add({ title: '' })">{{ t('agenda.add') }}</button>
+      <button v-if="steps && free >= steps.length" type="button" class="button slim" @click="addTopic(steps)">
+        {{ t('agenda.addTopic') }}
+      </button>
+      <select
+        v-if="material?.length"
+        class="input"
+        :aria-label="t('agenda.addStudy')"
+        data-testid="agenda-study"
+        @change="addStudy($event.target as HTMLSelectElement)"
+      >
+        <option value="">{{ t('agenda.addStudy') }}</option>
+        <option v-for="it in material" :key="it.id" :value="it.id">{{ it.title }}</option>
+      </select>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+li {
+  display: flex;
+  align-items: center;
+  padding-block: 4px;
+}
+li > div {
+  flex: 1;
+  min-width: 0;
+}
+.number {
+  width: 1.5rem;
+}
+.unseen {
+  visibility: hidden;
+}
+select {
+  width: 13rem;
+  min-height: 2.75rem;
+  padding-block: 4px;
+}
+</style>

@@ -1,0 +1,53 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import type { GridCentre, StandIn } from '@/shared/api/schema'
+import type { Refusal } from '@/shared/api/wire'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { randomId } from '@/shared/live/ids'
+
+/** Who else may call this organisation's meetings. A change is saved at once and holds for later meetings too. */
+const props = defineProps<{ node: string; standIns?: StandIn[]; centre?: GridCentre }>()
+const emit = defineEmits<{ changed: [] }>()
+const refusal = ref<Refusal>()
+
+async function save(work: Promise<unknown>) {
+  refusal.value = await work.then(() => undefined, refusalOf)
+  emit('changed')
+}
+
+const name = ({ member, named }: StandIn) =>
+  save(post('/api/nodes/{id}/stand-ins', { requestId: `r-${randomId()}`, member, named: !named }, { id: props.node }))
+const nameCentre = (unit: string) =>
+  save(post('/api/nodes/{id}/centre', { requestId: `r-${randomId()}`, unit: unit || undefined }, { id: props.node }))
+</script>
+
+<template>
+  <div v-if="standIns?.length" class="field" role="group" :aria-label="$t('summon.standIns')">
+    <span>{{ $t('summon.standIns') }}</span>
+    <div class="row">
+      <button
+        v-for="it in standIns"
+        :key="it.member"
+        type="button"
+        class="button slim"
+        :aria-pressed="it.named"
+        data-testid="summon-stand-in"
+        @click="name(it)"
+      >
+        {{ it.name }}
+      </button>
+    </div>
+    <p class="tiny quiet">{{ $t('summon.standInsNote') }}</p>
+  </div>
+  <div v-if="centre" class="field">
+    <label for="centre">{{ $t('summon.centre') }}</label>
+    <select id="centre" class="input" :value="centre.unit ?? ''" @change="nameCentre(($event.target as HTMLSelectElement).value)">
+      <option value="">{{ $t('summon.unnamed') }}</option>
+      <option v-for="it in centre.units" :key="it.id" :value="it.id">{{ it.name }}</option>
+    </select>
+    <p class="tiny quiet">{{ $t('summon.centreNote') }}</p>
+  </div>
+  <RefusalNote :refusal="refusal" />
+</template>
