@@ -55,7 +55,8 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _scene.OnAsync("2026-08-20");
         Assert.Empty((await _scene.Dues.Own(member)).Months);
         Done(await _scene.Get<Development.DevelopmentService>().Take(
-            Committee.Secretary, member.Member, new(NewId(), Development.DevelopmentStep.Admitted, new DateOnly(2026, 6, 30), "支部大会决议", "", 0)));
+            Committee.Secretary, member.Member, new(NewId(), Development.DevelopmentStep.Admitted, new DateOnly(2026, 6, 30), "支部大会决议",
+            Paper: new(new(9, 9, 9), new(5, 5, 5), new DateOnly(2026, 8, 20)))));
         await _scene.BaseAsync(member, 5_000_00, June);
         Assert.Equal([6, 7, 8], (await _scene.Dues.Own(member)).Months.Where(static it => it is { State: DuesState.Due, Fen: 50_00, Due: { Month: 9, Day: 30 } }).Select(static it => it.Month.Month));
     }

@@ -2,6 +2,7 @@ using Grains.Gatherings;
 using Grains.Points;
 using Grains.Rules;
 using Grains.Time;
+using Grains.Votes;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
 
@@ -17,7 +18,7 @@ public sealed class HubFixture : IAsyncLifetime
     private void AddServices(IServiceCollection services)
     {
         services.AddSingleton<IGatheringStore>(Database).AddSingleton<ILedgerStore>(Database).AddSingleton<IJournal>(Database);
-        services.AddSingleton<HubCalendar>();
+        services.AddSingleton<HubCalendar>().AddSingleton<IVoteStore, NoVotes>();
         services.AddSingleton(Microsoft.Extensions.Options.Options.Create(Options));
     }
 
@@ -33,4 +34,13 @@ public sealed class HubFixture : IAsyncLifetime
         new(member, "名" + member, Category.Full, Relation.Registered, "b-1", "/b-0/b-1/", offices);
 
     internal static readonly Actor Secretary = Actor("m-secretary", new Office(Role.Secretary, "b-1", "/b-0/b-1/"));
+
+    /// <summary>Votes are tested over real databases.</summary>
+    private sealed class NoVotes : IVoteStore
+    {
+        public Task<VoteRows> Load(string gathering) => Task.FromResult(new VoteRows([], [], Late: false));
+        public Task<MeetingPolicy> Policy(DateTimeOffset heldAt) => Task.FromResult(new MeetingPolicy());
+        public Task<long> LastChange() => Task.FromResult(0L);
+        public Task<IReadOnlyList<string>> Lost(GatheringCharter charter) => Task.FromResult<IReadOnlyList<string>>([]);
+    }
 }

@@ -103,7 +103,8 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     private DevelopmentService Development => hub.Services.GetRequiredService<DevelopmentService>();
 
-    private static TakeStep Step(DevelopmentStep step, DateOnly day) => new(People.Request(), step, day, "支部大会记录", "考察");
+    private static TakeStep Step(DevelopmentStep step, DateOnly day) =>
+        new(People.Request(), step, day, "支部大会记录", "考察", Paper: new PaperHistory(new(9, 9, 9), new(5, 5, 5), day));
 
     private Task<Refusal?> TakeAsync(string member, DevelopmentStep step, DateOnly day, Actor? by = null) =>
         Development.Take(by ?? _people.Officer, member, Step(step, day));

@@ -31,7 +31,7 @@ internal sealed partial class WholeOrganisation
             Category.Guest => DevelopmentStep.Applied,
             _ => DevelopmentStep.Recorded,
         };
-        var take = new TakeStep(_town.Request(), step, today, "支部大会决议", "会议决定", 6);
+        var take = new TakeStep(_town.Request(), step, today, "支部大会决议", "会议决定", 6, new PaperHistory(new(9, 9, 9), new(5, 5, 5), today));
         await DoAsync("developed", () => development.Take(_tree.Officer, member, take));
         return $"develop {category} {step}";
     }

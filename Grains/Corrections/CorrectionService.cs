@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Clock;
 using Grains.Desks;
+using Grains.Development;
 using Grains.Gateways;
 using Grains.Months;
 using Grains.Offices;
@@ -241,6 +242,11 @@ public sealed class CorrectionService(
                 return Rulebook.CorrectionDecided;
             }
 
+            if (asked.Apply && await WouldAdmit(found))
+            {
+                return Rulebook.AdmissionByVote;
+            }
+
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
             var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}")
                 .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
@@ -265,6 +271,10 @@ public sealed class CorrectionService(
                     now, "correction", id, by.Member))
                 : Rulebook.NotFound;
         });
+
+    private async Task<bool> WouldAdmit(Correction correction) =>
+        correction.Field == CorrectionField.Category && await organisation.Standing(correction.MemberId, default) is { } standing
+        && DevelopmentRules.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
 
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>

@@ -5,6 +5,8 @@ namespace Grains.Desks;
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
 public enum MatterKind
 {
+    /// <summary>A branch's resolution on a person, and a request to leave members out of a base.</summary>
+    Admission, Exclusion,
     Card, Census,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,

@@ -1,13 +1,14 @@
 using Grains.Rules;
 using Grains.Text;
+using Grains.Votes;
 
 namespace Grains.Development;
 
 /// <summary>What a step asks and where it leads (rules §9): pure.</summary>
 public static class DevelopmentRules
 {
+    public const int ExtensionMonthsLeast = 6;
     private const int TextCodePoints = 200;
-    private const int ExtensionMonthsLeast = 6;
     private const int ExtensionMonthsMost = 12;
 
     /// <summary>The file to decide on: what is on record, unless the member's category was changed beside it (by a roster, by discipline).</summary>
@@ -17,7 +18,7 @@ public static class DevelopmentRules
         : file with { Stage = category, Since = null, Due = null, Extended = false };
 
     /// <summary>The file after the step, its version one higher; or the rule that refuses.</summary>
-    public static (Refusal? Refusal, DevelopmentFile File) Decide(DevelopmentFile file, TakeStep step, DateOnly today)
+    public static (Refusal? Refusal, DevelopmentFile File) Decide(DevelopmentFile file, TakeStep step, DateOnly today, bool ageFromMeeting = false)
     {
         var day = step.Day;
         var refusal =
@@ -26,7 +27,7 @@ public static class DevelopmentRules
             : PlainText.CodePoints(step.Reason) > TextCodePoints ? Rulebook.DevelopmentReason
             : day > today || day < file.Since ? Rulebook.DevelopmentDay
             : AskOrder(file, step) ?? AskTime(file, step);
-        return refusal is null ? (null, Next(file, step) with { Version = file.Version + 1 }) : (refusal, file);
+        return refusal is null ? (null, Next(file, step, ageFromMeeting) with { Version = file.Version + 1 }) : (refusal, file);
     }
 
     /// <summary>
@@ -37,6 +38,30 @@ public static class DevelopmentRules
         step.Step == DevelopmentStep.Admitted || Rights.IsPartyMember(file.Stage) ? Rulebook.DevelopmentAbove
         : step.Day < known ? Rulebook.DevelopmentEarly
         : null;
+
+    /// <summary>Whether the step needs the branch's vote and the committee's approval.</summary>
+    public static bool NeedsVote(DevelopmentFile file, DevelopmentStep step) =>
+        step == DevelopmentStep.Admitted || (file.Stage == Category.Probationary && step != DevelopmentStep.Recorded);
+
+    /// <summary>Whether this change of category amounts to an admission or a conversion.</summary>
+    public static bool NeedsVote(Category from, Category to) => from != to && Rights.IsPartyMember(to) && from is not (Category.Full or Category.Disciplined);
+
+    /// <summary>History from paper meets the same gates and time limit as votes held here.</summary>
+    public static Refusal? AskHistory(TakeStep step, DateOnly today)
+    {
+        if (step.Paper is not { Branch: { } branch, Committee: { } committee, ApprovedOn: var approved })
+        {
+            return Rulebook.AdmissionByVote;
+        }
+
+        var inTime = approved >= step.Day && approved <= today && approved <= step.Day.AddMonths(Admissions.MonthsToApprove);
+        // With written opinions, a branch can have more ayes than voters present.
+        return inTime && Passes(branch, VoteRule.Admission, branch.Base) && Passes(committee, VoteRule.Personnel, committee.Present) ? null : Rulebook.AdmissionHistory;
+
+        static bool Passes(PastVote vote, VoteRule rule, int mostAyes) =>
+            vote.Base is > 0 and <= Gates.MostVoters && vote.Present >= Gates.Present(rule, vote.Base) && vote.Present <= vote.Base
+            && vote.Ayes >= Gates.Majority(vote.Base) && vote.Ayes <= mostAyes;
+    }
 
     /// <summary>The day from which the next step may be taken, for a stage that begins on this day; null: no time has to pass.</summary>
     public static DateOnly? DueOf(Category stage, DateOnly since) => stage switch
@@ -74,7 +99,7 @@ public static class DevelopmentRules
 
     private static Refusal? NeedsReason(TakeStep step) => step.Reason.Length == 0 ? Rulebook.DevelopmentReason : null;
 
-    private static DevelopmentFile Next(DevelopmentFile file, TakeStep step) => step.Step switch
+    private static DevelopmentFile Next(DevelopmentFile file, TakeStep step, bool ageFromMeeting) => step.Step switch
     {
         DevelopmentStep.Recorded => Begin(file, file.Stage, step.Day),
         DevelopmentStep.Applied => Begin(file, Category.Applicant, step.Day),
@@ -82,7 +107,7 @@ public static class DevelopmentRules
         DevelopmentStep.Candidate => Begin(file, Category.Candidate, step.Day),
         DevelopmentStep.Admitted => Begin(file, Category.Probationary, step.Day),
         DevelopmentStep.Extended => file with { Extended = true, Due = file.Due!.Value.AddMonths(step.Months) },
-        DevelopmentStep.Converted => Begin(file, Category.Full, step.Day) with { FullSince = step.Day },
+        DevelopmentStep.Converted => Begin(file, Category.Full, step.Day) with { FullSince = ageFromMeeting ? step.Day : file.Due },
         DevelopmentStep.SteppedBack => Begin(file, file.Stage == Category.Candidate ? Category.Activist : Category.Applicant, step.Day),
         _ => Begin(file, Category.Guest, step.Day),
     };

@@ -6,6 +6,7 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
+using Grains.Votes;
 using Storage;
 using Storage.Journal;
 
@@ -34,18 +35,27 @@ public enum DevelopmentStep
     Ended,
 }
 
-/// <summary>Takes a step for a member. By an officer who keeps the files of the member's node, and from admission on by one above the branch.</summary>
+/// <summary>Takes a step for a member. Admission and the steps after it are voted on, and can only be entered here as history from paper.</summary>
 /// <param name="Evidence">A gathering's id, or the name of a paper.</param>
 /// <param name="Months">Of an extension.</param>
 public sealed record TakeStep(
     string? RequestId, [property: JsonRequired] DevelopmentStep Step, [property: JsonRequired] DateOnly Day, string Evidence = "", string Reason = "",
-    int Months = 0);
+    int Months = 0, PaperHistory? Paper = null)
+{
+    internal static TakeStep Voted(DevelopmentStep step, DateOnly day, int months) => new(null, step, day, "支部大会决议", "经党委审批", months);
+}
+
+/// <summary>The two votes behind a step that was decided on paper, outside the hub.</summary>
+public sealed record PaperHistory(PastVote Branch, PastVote Committee, DateOnly ApprovedOn);
+
+/// <summary>应到, 实到 and 赞成 of a vote on paper.</summary>
+public sealed record PastVote(int Base, int Present, int Ayes);
 
 /// <summary>Where a person stands. Days are of the hub's calendar.</summary>
 /// <param name="Version">Grows with each step; 0: nothing is on record yet.</param>
 /// <param name="Since">Since when the stage runs; null where a person came with a roster and nobody has said.</param>
 /// <param name="Due">The first day on which the next step may be taken; null where no time has to pass.</param>
-/// <param name="FullSince">The meeting that converted: membership age counts from it.</param>
+/// <param name="FullSince">The day from which membership age (党龄) counts.</param>
 [method: ExplicitConstructor]
 public sealed record DevelopmentFile(string Member, long Version, Category Stage, DateOnly? Since, DateOnly? Due, bool Extended, DateOnly? FullSince);
 
@@ -56,7 +66,11 @@ public sealed record DevelopmentEntry(DevelopmentStep Step, DateOnly Day, string
 /// <summary>A person on the way to membership; days are absent where nothing is on record.</summary>
 [method: ExplicitConstructor]
 public sealed record DevelopmentLine(
-    string Member, string Name, Category Stage, string Node, string NodeName, [property: JsonIgnore] string Path, DateOnly? Since, DateOnly? Due, bool Extended);
+    string Member, string Name, Category Stage, string Node, string NodeName, [property: JsonIgnore] string Path, DateOnly? Since, DateOnly? Due, bool Extended)
+{
+    /// <summary>The last day for the committee's approval, if the branch has voted.</summary>
+    public DateOnly? ApproveBy { get; init; }
+}
 
 /// <summary>A step and the file it leads to. Written only if nobody took another step since.</summary>
 public sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, string By, DateTimeOffset At) : RelationWrite
@@ -78,7 +92,9 @@ public sealed record DevelopmentTaken(DevelopmentFile File, TakeStep Step, strin
 }
 
 /// <summary>The way of people to membership. A step that changes the category changes the standing with it, so rights and file never differ.</summary>
-public sealed class DevelopmentService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar) : IFeature, IDesk
+public sealed class DevelopmentService(
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Admissions admissions, MeetingPolicies policies, HubCalendar calendar)
+    : IFeature, IDesk
 {
     /// <summary>People whom one board shows.</summary>
     public const int BoardMost = 500;
@@ -89,8 +105,7 @@ public sealed class DevelopmentService(CommandRunner commands, HubDatabase datab
         commands.Run(by.Member, asked.RequestId, $"{member}/{asked.Step}/{asked.Day:yyyy-MM-dd}", async now =>
         {
             if (await organisation.Actor(member, default) is not { } person
-                || await organisation.Standing(member, default) is not { } standing
-                || await organisation.Node(standing.Node, default) is not { } node
+                || await organisation.Node(person.Node, default) is not { } node
                 || Rights.AskPersonnel(by, person.Path) is not null)
             {
                 return Rulebook.NotFound;
@@ -102,33 +117,64 @@ public sealed class DevelopmentService(CommandRunner commands, HubDatabase datab
             }
 
             var step = asked with { Evidence = PlainText.Clean(asked.Evidence), Reason = PlainText.Clean(asked.Reason) };
-            var file = await File(member, standing.Category);
-            var (refusal, next) = DevelopmentRules.Decide(file, step, calendar.DateOf(now));
-            if (refusal is null && DataRights.AskStanding(by, node.Kind, node.Path) is not null)
+            var file = await File(member, person.Category);
+            var changes = await Apply(person, step, by.Member, now);
+            if (changes.Refusal is not null)
+            {
+                return changes;
+            }
+
+            if (DataRights.AskStanding(by, node.Kind, node.Path) is not null)
             {
                 var known = await database.First<long>($"select created_at from member where id = {member}");
-                refusal = DevelopmentRules.AskBranch(file, step, calendar.DateOf(known.Moment()));
+                return DevelopmentRules.AskBranch(file, step, calendar.DateOf(known.Moment())) ?? changes;
             }
 
-            if (refusal is not null)
-            {
-                return refusal;
-            }
-
-            var changes = new Changes()
-                .Write(new DevelopmentTaken(next, step, by.Member, now))
-                .Audit(DevelopmentActions.Step, member, $"{step.Step} version {next.Version}")
-                .Tell(member, NoticeKinds.Me, member);
-            foreach (var above in person.Path.Split('/', StringSplitOptions.RemoveEmptyEntries))
-            {
-                changes.TellPage(above, NoticeKinds.Development, above);
-            }
-
-            // Who is admitted has the formal relation where the meeting was; before that there is none to speak of.
-            var relation = next.Stage == Category.Probationary ? Relation.Registered : standing.Relation;
-            return next.Stage == standing.Category ? changes : changes.Write(new StandingChange(
-                member, standing.Version, standing.Node, next.Stage, relation, now, "development", $"{member}/{next.Version}", by.Member));
+            return DevelopmentRules.NeedsVote(file, step.Step) ? changes.Then(await History(by, person, file, step, now)) : changes;
         });
+
+    /// <summary>The step with its change of standing. Callers check who may take it.</summary>
+    internal async Task<Changes> Apply(Actor person, TakeStep step, string by, DateTimeOffset now)
+    {
+        var (member, standing) = (person.Member, (await organisation.Standing(person.Member, default))!);
+        var policy = await policies.On(step.Day);
+        var (refusal, next) = DevelopmentRules.Decide(await File(member, standing.Category), step, calendar.DateOf(now), policy.AgeFromMeeting);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var changes = Notify(person).Write(new DevelopmentTaken(next, step, by, now)).Audit(DevelopmentActions.Step, member, $"{step.Step} version {next.Version}");
+        // A new member is registered with the branch that admitted them.
+        var relation = next.Stage == Category.Probationary ? Relation.Registered : standing.Relation;
+        return next.Stage == standing.Category ? changes : changes
+            .May($"delete from admission_review where member = {member}")
+            .Write(new StandingChange(member, standing.Version, standing.Node, next.Stage, relation, now, "development", $"{member}/{next.Version}", by));
+    }
+
+    /// <summary>Updates the person's own pages and the boards of every level above them.</summary>
+    internal static Changes Notify(Actor person) => person.Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Aggregate(
+        new Changes().Tell(person.Member, NoticeKinds.Me, person.Member), static (changes, above) => changes.TellPage(above, NoticeKinds.Development, above));
+
+    private async Task<Changes> History(Actor by, Actor person, DevelopmentFile file, TakeStep step, DateTimeOffset now)
+    {
+        var today = calendar.DateOf(now);
+        if (!await admissions.SpeaksForApprover(by, person.Path, today))
+        {
+            return Rulebook.AdmissionApprover;
+        }
+
+        // Paper must not overrule or replace a vote held here.
+        var since = calendar.At(step.Day, TimeOnly.MinValue);
+        if ((await admissions.Of(person.Member, today)).Any(static one => one.State == AdmissionState.Waiting)
+            || await database.First<long>($"select count(*) from vote where subject = {person.Member} and state <> 'Void' and opened_at >= {since}") > 0)
+        {
+            return Rulebook.AdmissionDecided;
+        }
+
+        return DevelopmentRules.AskHistory(step, today)
+            ?? Admissions.Store(file, step, person.Node, gathering: "", Resolutions.FromPaper(step, step.Paper!, person.Name), AdmissionState.Approved, now);
+    }
 
     /// <summary>The file of a member who is in this category now.</summary>
     public async Task<DevelopmentFile> File(string member, Category category, CancellationToken cancellation = default) =>
@@ -170,6 +216,8 @@ public sealed class DevelopmentService(CommandRunner commands, HubDatabase datab
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class DevelopmentActions
 {
+    public const string Introducers = "development.introducers";
     public const string Look = "development.look";
+    public const string Review = "development.review";
     public const string Step = "development.step";
 }

@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Rules;
 using Grains.Text;
+using Grains.Votes;
 using Storage;
 using Storage.Journal;
 
@@ -132,6 +133,10 @@ public sealed record Counts(
     [property: Id(4), JsonPropertyOrder(1)] int Eligible,
     [property: Id(5), JsonPropertyOrder(1)] int EligibleInside)
 {
+    /// <summary>Only while a meeting that votes is open.</summary>
+    [Id(30), JsonPropertyOrder(2)]
+    public VotingCounts? Voting { get; init; }
+
     /// <summary>缺席</summary>
     public int Absent => Expected - Present - Excused;
 }

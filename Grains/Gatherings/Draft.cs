@@ -23,6 +23,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     private readonly Dictionary<(string Poll, string Member), Ballot> _ballots = [];
     private readonly Dictionary<string, BallotCount> _counts = [];
     private readonly List<IRoomFact> _facts = [];
+    private readonly List<(Changes Changes, string By)> _changes = [];
 
     public DateTimeOffset At => at;
     public string Node => node;
@@ -35,7 +36,8 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     /// <summary>Members whose own messages were judged.</summary>
     public HashSet<string> Told { get; } = [];
 
-    public bool IsEmpty => _entries.Count + _marks.Count + _reactions.Count + _audit.Count + _ballots.Count + _facts.Count == 0 && Terms is null;
+    public bool IsEmpty =>
+        _entries.Count + _marks.Count + _reactions.Count + _audit.Count + _ballots.Count + _counts.Count + _changes.Count + _facts.Count == 0 && Terms is null;
 
     public long NextSeq => head + _entries.Count + 1;
 
@@ -45,11 +47,18 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     public void Add(Award award) => _awards.Add(award);
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
     public void Add(IRoomFact fact) => _facts.Add(fact);
+    /// <summary>Changes outside the room that must be committed with it, such as the standing that a vote decides.</summary>
+    public void Add(Changes changes, string by) => _changes.Add((changes, by));
     public void Set(BallotCount count) => _counts[count.Poll] = count;
 
     /// <summary>Call this after the commit. It notifies the open pages of members who were moderated, answered or mentioned.</summary>
     public void TellMembers(IGrainFactory grains)
     {
+        foreach (var (changes, _) in _changes)
+        {
+            changes.Notify(grains);
+        }
+
         // Most messages concern nobody: they cost nothing here.
         if (Told.Count + _facts.Count == 0)
         {
@@ -84,6 +93,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         Reactions = _reactions,
         Awards = _awards,
         Audit = _audit,
+        Relations = _changes.Count == 0 ? [] : [.. _changes.Select(one => one.Changes.Facts(one.By, command: null, at))],
         // By member, so that rows do not lie in the order in which people voted.
         Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
         BallotCounts = [.. _counts.Values],

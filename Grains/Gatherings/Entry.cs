@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Votes;
 
 namespace Grains.Gatherings;
 
@@ -45,6 +46,10 @@ public sealed record Entry(
 {
     [Id(25)]
     public Proceedings? Proceedings { get; init; }
+
+    /// <summary>For <see cref="EntryKind.Vote"/>.</summary>
+    [Id(30)]
+    public VoteRecord? Vote { get; init; }
 
     /// <summary>Who was muted is for that member and the officers.</summary>
     public bool IsDiscreet => Kind is EntryKind.Muted or EntryKind.Unmuted;
@@ -102,6 +107,8 @@ public enum EntryKind
     PollTally,
     /// <summary>A poll is closed: its turnout and tally are final.</summary>
     PollClosed,
+    /// <summary>A vote was opened, counted, confirmed or ended. The entry carries its whole state.</summary>
+    Vote,
     /// <summary>A member asks for the floor; the value is how many seconds the member has had it before.</summary>
     HandRaised,
     /// <summary>A member asks for the floor on a point of order.</summary>

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using System.Text.Unicode;
 using Grains.Consultations;
 using Grains.Rules;
+using Grains.Votes;
 
 namespace Grains.Gatherings;
 
@@ -11,12 +12,12 @@ namespace Grains.Gatherings;
 internal sealed record EntryBody(
     string? AuthorName, string? Subject, string? Text, PictureRef? Picture, long? Value, ReactionCount[]? Counters,
     PollForm? Poll = null, int[]? Tally = null, Quote? Quote = null, ClipRef? Clip = null, string? Why = null,
-    FileRef? File = null, bool? GoodDeed = null, Proceedings? Proceedings = null)
+    FileRef? File = null, bool? GoodDeed = null, Proceedings? Proceedings = null, VoteRecord? Vote = null)
 {
     public static string Write(Entry entry) => JsonSerializer.Serialize(
         new EntryBody(
             entry.AuthorName, entry.Subject, entry.Text, entry.Picture, entry.Value, entry.Counters, entry.Poll, entry.Tally, entry.Quote,
-            entry.Clip, entry.Why, entry.File, entry.GoodDeed ? true : null, entry.Proceedings),
+            entry.Clip, entry.Why, entry.File, entry.GoodDeed ? true : null, entry.Proceedings, entry.Vote),
         StoredJson.Compact.EntryBody);
 
     public static EntryBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.EntryBody)!;
@@ -36,7 +37,11 @@ internal sealed partial class StoredJson : JsonSerializerContext
         PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         Encoder = JavaScriptEncoder.Create(UnicodeRanges.All),
-        Converters = { new JsonStringEnumConverter<Electorate>(), new JsonStringEnumConverter<ClipKind>() },
+        Converters =
+        {
+            new JsonStringEnumConverter<Electorate>(), new JsonStringEnumConverter<ClipKind>(),
+            new JsonStringEnumConverter<VoteRule>(), new JsonStringEnumConverter<VoteMethod>(), new JsonStringEnumConverter<VoteState>(),
+        },
     });
 }
 

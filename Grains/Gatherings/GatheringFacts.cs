@@ -76,6 +76,8 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
     public IReadOnlyList<BallotCount> BallotCounts { get; init; } = [];
     /// <summary>What happens now and then: terms, excuses, minutes, flags, posting rules ….</summary>
     public IReadOnlyList<IRoomFact> Facts { get; init; } = [];
+    /// <summary>What a vote changes outside the room.</summary>
+    public IReadOnlyList<RelationFacts> Relations { get; init; } = [];
 
     internal override string Sequence => Gathering;
 
@@ -119,11 +121,20 @@ public sealed record GatheringFacts(string Gathering, long Fence, long Head, Dat
         }
 
         writer.Write(Audit);
+        foreach (var relations in Relations)
+        {
+            relations.Write(writer);
+        }
     }
 
     internal override void Committed(HubDatabase database)
     {
         SearchIndex.Heard(database, Gathering, Entries);
+        foreach (var relations in Relations)
+        {
+            relations.Committed(database);
+        }
+
         foreach (var count in BallotCounts)
         {
             if (count.Counts is null)

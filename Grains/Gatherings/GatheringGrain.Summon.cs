@@ -76,7 +76,7 @@ internal sealed partial class GatheringGrain
             return new SignAnswer(null, latest);
         }
 
-        if (AskSign(latest, version, note, why) is { } refusal)
+        if ((room.Votes.Open is null ? AskSign(latest, version, note, why) : Rulebook.VoteRunning) is { } refusal)
         {
             return new SignAnswer(refusal, null);
         }

@@ -148,7 +148,9 @@ internal sealed partial class GatheringGrain(
             room.Minutes = await store.LatestMinutes(Id, cancellation);
         }
 
-        room.Polls.Load(await store.Polls(Id, cancellation));
+        var polls = await store.Polls(Id, cancellation);
+        room.Polls.Load(polls);
+        await LoadVotes(room, polls);
         room.Load(await store.PostingRules(row.Charter, cancellation));
         room.Moderation.Flags.Load(await store.Flags(Id, cancellation));
         foreach (var excuse in await store.Excuses(Id, cancellation))
@@ -250,6 +252,7 @@ internal sealed partial class GatheringGrain(
             return;
         }
 
+        await FollowVoters(room);
         var now = time.Now;
         foreach (var node in _relays.Expire(now))
         {
@@ -306,7 +309,8 @@ internal sealed partial class GatheringGrain(
 
     private void Publish(Room room, Draft draft, bool withRoster)
     {
-        if (_relays.IsEmpty || (draft.Entries.Count == 0 && !withRoster))
+        // Ballots and arrivals make no entry, but they move the figures of a vote.
+        if (_relays.IsEmpty || (draft.Entries.Count == 0 && !withRoster && !room.TakesVotes))
         {
             return;
         }

@@ -69,6 +69,7 @@ internal sealed record EntryRow(long Seq, EntryKind Kind, DateTimeOffset At, str
                 body.Quote, body.Clip, Poll: body.Poll, Tally: body.Tally, Why: body.Why, File: body.File, GoodDeed: body.GoodDeed ?? false)
             {
                 Proceedings = body.Proceedings,
+                Vote = body.Vote,
             };
         }
     }

@@ -14,18 +14,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) => database.WriteAsync(
         async (_, transaction) =>
         {
-            var created = await transaction.Execute($"""
-                insert into gathering (
-                    id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at,
-                    state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen, sms, emergency, place, guests, proceedings, recorder)
-                values (
-                    {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree}, {charter.Type}, {charter.Topic},
-                    {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt}, {charter.SummonedAt},
-                    {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch}, 0, 0, {charter.SummonedAt}, 0,
-                    {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests}, {terms.Proceedings.ToJson()},
-                    {terms.Proceedings.Recorder?.Member})
-                on conflict do nothing
-                """) == 1;
+            var created = await transaction.Execute(Insert(charter, terms, epoch)) == 1;
             if (created && charter.OpensAt > charter.SummonedAt)
             {
                 await NoteUnits(transaction, charter);
@@ -34,6 +23,24 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             return created;
         },
         cancellation);
+
+    internal static Sql Insert(GatheringCharter charter, GatheringTerms terms, string epoch) => $"""
+        insert into gathering (
+            id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at,
+            state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen, sms, emergency, place, guests, proceedings, recorder)
+        values (
+            {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree}, {charter.Type}, {charter.Topic},
+            {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt}, {charter.SummonedAt},
+            {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch}, 0, 0, {charter.SummonedAt}, 0,
+            {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests}, {terms.Proceedings.ToJson()},
+            {terms.Proceedings.Recorder?.Member})
+        on conflict do nothing
+        """;
+
+    internal static Sql InsertRoster(GatheringCharter charter) => $"""
+        insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)
+        select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
+        """;
 
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) => database.WriteAsync(
         async (_, transaction) =>
@@ -53,10 +60,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
                 }
 
                 await NoteUnits(transaction, charter);
-                await transaction.Execute($"""
-                    insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible, granted)
-                    select {charter.Id}, l.* from ({Rosters.Lines(charter)}) l
-                    """);
+                await transaction.Execute(InsertRoster(charter));
                 return true;
             },
             cancellation);

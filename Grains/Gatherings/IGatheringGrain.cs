@@ -1,4 +1,5 @@
 using Grains.Rules;
+using Grains.Votes;
 
 namespace Grains.Gatherings;
 
@@ -38,6 +39,22 @@ public interface IGatheringGrain : IRoomGrain
     /// <summary>Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.</summary>
     [Alias("sign")]
     Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason);
+
+    /// <summary>Takes one step in running a vote.</summary>
+    [Alias("conduct")]
+    Task<VoteAnswer> Conduct(Actor by, VoteOrder order);
+
+    /// <summary>Null if the meeting is not for this person.</summary>
+    [Alias("votes")]
+    Task<MeetingVotes?> Votes(Actor by);
+
+    /// <summary>Null unless the person may see who voted how.</summary>
+    [Alias("vote-names")]
+    Task<VoteNames?> VoteNames(Actor by, string vote);
+
+    /// <summary>Null for everyone but the chair.</summary>
+    [Alias("chair-desk")]
+    Task<ChairDesk?> ChairDesk(Actor by);
 
     /// <summary>Does what is due (open, warn, close, end intervals, pay awards); woken by the clock, so that a restart forgets nothing.</summary>
     [Alias("tick")]

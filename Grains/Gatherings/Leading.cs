@@ -227,6 +227,11 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideClose(Close close, Draft draft)
     {
+        if (Votes.Open is not null)
+        {
+            return Refuse(Rulebook.VoteRunning);
+        }
+
         var seq = draft.NextSeq;
         draft.Audit(close.By.Member, RoomActions.Close, Charter.Id);
         CloseRoom(draft, close.By);

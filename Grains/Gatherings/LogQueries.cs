@@ -127,7 +127,7 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     /// <summary>How the member has voted; of an anonymous poll only that there is a vote, for nothing else is kept.</summary>
     public async Task<OwnVote[]> Voted(string gathering, string member, CancellationToken cancellation = default) =>
     [
-        .. (await database.Query<(string Poll, string? Choices)>($"select poll, choices from ballot where gathering = {gathering} and member = {member} order by poll", cancellation))
+        .. (await database.Query<(string Poll, string? Choices)>($"select poll, choices from ballot where gathering = {gathering} and member = {member} and poll not like 'vote.%' order by poll", cancellation))
             .Select(static row => new OwnVote(row.Poll, row.Choices is null ? null : PollJson.Numbers(row.Choices))),
     ];
 

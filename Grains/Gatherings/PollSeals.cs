@@ -19,7 +19,7 @@ internal abstract class PollSeals
     private const int KeyBytes = 32;
     private const int NonceBytes = 12;
     private const int TagBytes = 16;
-    /// <summary>All seals are of one length, whatever they count.</summary>
+    /// <summary>The seals of all polls have this length. A vote may need a longer one, which its ballots never change.</summary>
     private const int PlainBytes = RoomLimits.PollOptionsMost * sizeof(int);
 
     private const string KeepSql = """
@@ -45,7 +45,7 @@ internal abstract class PollSeals
 
     public void Write(FactWriter writer, string gathering, BallotCount count)
     {
-        var plain = count.Counts is null ? null : new byte[PlainBytes];
+        var plain = count.Counts is null ? null : new byte[Math.Max(PlainBytes, count.Counts.Length * sizeof(int))];
         MemoryMarshal.AsBytes<int>(count.Counts).CopyTo(plain);
         Write(writer, gathering, count.Poll, plain);
     }

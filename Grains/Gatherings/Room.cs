@@ -2,6 +2,7 @@ using Grains.Inbox;
 using Grains.Organisation;
 using Grains.Points;
 using Grains.Rules;
+using Grains.Votes;
 
 namespace Grains.Gatherings;
 
@@ -47,7 +48,7 @@ internal sealed partial class Room : ITalk
     public PostingBook Posting { get; }
     public ReactionBook Reactions { get; } = new();
     public MinutesVersion? Minutes { get; set; }
-    public Counts Counts => Attendance.Counts;
+    public Counts Counts => IsOpen && TakesVotes ? Attendance.Counts with { Voting = Votes.Count() } : Attendance.Counts;
     public RoomSnapshot ToSnapshot() => new(Charter, Epoch, _fold.ToState(), Counts, Fence);
     public GatheringBrief ToBrief() => new(Charter, Terms, Counts);
     public IReadOnlyList<Entry> Decisions => _fold.ToState().Decisions;
@@ -109,7 +110,8 @@ internal sealed partial class Room : ITalk
         }
 
         TellPolls(draft);
-        if (draft.At >= EndsAt)
+        new Voting(this, draft).Beat(EndsAt);
+        if (draft.At >= EndsAt && Votes.Open is null)
         {
             CloseRoom(draft, by: null);
         }

@@ -98,7 +98,7 @@ internal sealed partial class Room
     }
 
     /// <summary>Whether this person may know of the gathering at all; to others it is not there, whatever they ask.</summary>
-    private bool Knows(Actor actor) =>
+    public bool Knows(Actor actor) =>
         IsOfficer(actor)
         || Rights.Instructs(actor, Charter.NodePath)
         || actor.Member == Proceedings.Recorder?.Member

@@ -17,7 +17,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     private static readonly string[] Officers =
     [
         "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/cards", "/org/unit-transfer",
-        "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
+        "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
         "/org/hours", "/org/classes", "/org/classes/edit",
     ];
@@ -44,7 +44,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         var gathering = secretary.Page.Url.Split('/')[^1];
 
         List<string> faults = [.. await Look.EverywhereAsync(secretary, "console", fills: true), .. await Look.EverywhereAsync(phone, "room", fills: true)];
-        await AtOnceAsync(secretary, "console-again", "console-queue", "console-polls", "console-quorum", "composer");
+        await AtOnceAsync(secretary, "console-again", "console-queue", "console-polls", "composer");
         await AtOnceAsync(phone, "room-attended", "poll-vote", "question-text", "composer", "hand-raise");
         await secretary.Page.SetViewportSizeAsync(360, 740);
         Assert.Empty(await secretary.At("roster-row").Locator("p").EvaluateAllAsync<string[]>(

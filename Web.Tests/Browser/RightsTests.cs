@@ -79,6 +79,14 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         // The first is overdue: the earliest date stands first.
         await desk.At("stage-probationary").GetByTestId("development-line").First.ClickAsync();
         await desk.At("file-steps").WaitForAsync();
+        // Without a meeting, a conversion can only be entered as history, with the counts of both votes.
+        await desk.At("step-history").ClickAsync();
+        foreach (var field in await desk.Page.Locator("[data-testid^=paper-][type=number]").AllAsync())
+        {
+            await field.FillAsync("7");
+        }
+
+        await desk.At("paper-approved").FillAsync(await desk.At("step-day").InputValueAsync());
         await desk.At("step-confirm").ClickAsync();
         await Expect(desk.At("refusal")).ToHaveAttributeAsync("data-rule", "development.evidence");
         await desk.At("step-evidence").FillAsync("支部大会记录 2026-1");
@@ -91,10 +99,10 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.ReturnAsync(hub.SignIns[4]);
         await phone.GoAsync("/org/development");
         await phone.At("development-due").WaitForAsync();
-        // A branch reads the file; who becomes a full member is recorded above it.
+        // A branch reads the file; only its meeting can convert.
         await phone.At("stage-probationary").GetByTestId("development-line").First.ClickAsync();
-        await phone.At("step-above").WaitForAsync();
-        await Expect(phone.At("step-confirm")).ToBeDisabledAsync();
+        await phone.At("step-by-vote").WaitForAsync();
+        await Expect(phone.At("step-confirm").Or(phone.At("step-history"))).ToHaveCountAsync(0);
         await phone.ShootAsync("development-above");
     }
 

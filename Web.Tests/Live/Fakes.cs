@@ -9,6 +9,7 @@ using Grains.Operations;
 using Grains.Points;
 using Grains.Rules;
 using Grains.Study;
+using Grains.Votes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Orleans;
 using Web.Live;
@@ -139,6 +140,10 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
     public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) => throw new NotSupportedException();
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
     public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason) => throw new NotSupportedException();
+    public Task<VoteAnswer> Conduct(Actor by, VoteOrder order) => throw new NotSupportedException();
+    public Task<MeetingVotes?> Votes(Actor by) => throw new NotSupportedException();
+    public Task<VoteNames?> VoteNames(Actor by, string vote) => throw new NotSupportedException();
+    public Task<ChairDesk?> ChairDesk(Actor by) => throw new NotSupportedException();
     public Task Tick() => throw new NotSupportedException();
     public Task<bool> Create(GatheringCharter charter, GatheringTerms terms, string epoch, CancellationToken cancellation) => throw new NotSupportedException();
     public Task<GatheringRow?> Take(string gathering, CancellationToken cancellation) => throw new NotSupportedException();

@@ -6,7 +6,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Live;
 
 /// <summary>Polls as clients meet them, from the form to the exported result.</summary>
-public sealed class PollTests(HubServer server) : IClassFixture<HubServer>
+public sealed partial class PollTests(HubServer server) : IClassFixture<HubServer>
 {
     private static object Form(bool anonymous, string electorate = "everyone") =>
         new { id = "p-1", title = "=活动时间", options = new[] { "周三", "周五" }, most = 1, anonymous, electorate };

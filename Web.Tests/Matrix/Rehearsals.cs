@@ -18,7 +18,7 @@ public static class Rehearsals
     {
         var (method, path) = (row.Split(' ')[0], row.Split(' ')[1]);
         var verb = method != "ANY" ? new HttpMethod(method) : HttpMethod.Get;
-        var target = OrganisationScene.Target(path) ?? scene.Lessons.Target(path) ?? path switch
+        var target = OrganisationScene.Target(path) ?? scene.Lessons.Target(path) ?? scene.Votes.Target(path) ?? path switch
         {
             "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : Grains.Accounts.SessionToken.IdOf(token), StringComparison.Ordinal),
             "/api/nodes/{id}/counts/names" => $"/api/nodes/{Tenant.Branch}/counts/names?category=full&relation=registered",
@@ -52,7 +52,7 @@ public static class Rehearsals
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = OrganisationScene.Body(row) ?? scene.Lessons.Body(row) ?? scene.Training.Body(row) ?? row switch
+        var body = OrganisationScene.Body(row) ?? scene.Lessons.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row) ?? row switch
         {
             "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
@@ -187,6 +187,7 @@ public static class Rehearsals
             "PreparePoll" => [gathering, """{"id":"p-new","title":"新","options":["一","二"],"most":1,"anonymous":true,"electorate":"everyone"}"""],
             "DropPoll" or "OpenPoll" => [gathering, $"\"{Scene.PreparedPoll}\""],
             "ClosePoll" => [gathering, $"\"{Scene.OpenedPoll}\""],
+            "Cast" => [$"\"{scene.Votes.Meeting}\"", $"\"{VoteScene.Open}\"", "\"b-1\"", "[0]", "[]"],
             "Vote" => [gathering, $"\"{Scene.OpenedPoll}\"", "\"b-1\"", "[0]"],
             _ => [gathering],
         };

@@ -23,6 +23,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public string Transfer { get; init; } = "t-none";
     public LessonScene Lessons { get; init; } = new();
     public TrainingScene Training { get; init; } = TrainingScene.None;
+    public VoteScene Votes { get; init; } = new();
     public string Card { get; init; } = "c-none";
     public string Declaration { get; init; } = "d-none";
     public string Correction { get; init; } = "k-none";
@@ -105,6 +106,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
             Lessons = await LessonScene.SetAsync(hub, Speaks),
+            Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",

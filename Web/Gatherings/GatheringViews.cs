@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Grains.Rules;
+using Grains.Votes;
 using Web.Live.Wire;
 
 namespace Web.Gatherings;
@@ -50,13 +51,13 @@ public sealed record LogView(EntryView[] Entries, long Head);
 /// <param name="R">Absolute reaction counters: <c>[seq, emoji, count]</c>.</param>
 public sealed record EntryView(
     long S, EntryKind K, DateTimeOffset At, string? By, string? Name, string? Id, long? To, string? Who, string? Text, PictureView? Pic, long? V,
-    object[][]? R, PollForm? Poll, int[]? C, Quote? Q, ClipRef? Clip, DateTimeOffset? Ed, FileRef? File, bool? Good, Proceedings? Proceedings)
+    object[][]? R, PollForm? Poll, int[]? C, Quote? Q, ClipRef? Clip, DateTimeOffset? Ed, FileRef? File, bool? Good, Proceedings? Proceedings, VoteRecord? Vote)
 {
     /// <summary>The entry as it may be told (<see cref="Retractions.Told"/>, <see cref="Entry.For"/>).</summary>
     public static EntryView Of(Entry entry) => new(
         entry.Seq, entry.Kind, entry.At, entry.Author, entry.Named, entry.ClientId, entry.Target, entry.Subject, entry.Said,
         PictureView.Of(entry.Picture), entry.Value, entry.Counters?.Select(static c => new object[] { c.Seq, c.Emoji, c.Count }).ToArray(),
-        entry.Poll, entry.Tally, entry.Quote, entry.Clip, entry.EditedAt, entry.File, entry.GoodDeed ? true : null, entry.Proceedings);
+        entry.Poll, entry.Tally, entry.Quote, entry.Clip, entry.EditedAt, entry.File, entry.GoodDeed ? true : null, entry.Proceedings, entry.Vote);
 }
 
 /// <summary>A picture by reference.</summary>

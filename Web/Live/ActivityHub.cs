@@ -3,6 +3,7 @@ using Grains.Gatherings;
 using Grains.Rules;
 using Grains.Study;
 using Grains.VirtualBranches;
+using Grains.Votes;
 using Microsoft.AspNetCore.SignalR;
 using Web.Live.Connections;
 using Web.Live.Node;
@@ -187,6 +188,8 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> ClosePoll(string? gathering, string? poll) => Command(gathering, me => new ClosePoll(me, Shape.Short(poll)));
     public Task<IHubAnswer> Vote(string? gathering, string? poll, string? clientId, int[]? choices) =>
         Once(gathering, clientId, (me, id) => new Vote(me, Shape.Short(poll), id, choices ?? []), inside: true);
+    public Task<IHubAnswer> Cast(string? gathering, string? vote, string? clientId, int[]? choices, string?[]? writeIns) =>
+        Once(gathering, clientId, (me, id) => new CastBallot(me, Shape.Short(vote), id, [.. (choices ?? []).Select(static c => (Choice)c)], [.. (writeIns ?? []).Select(Shape.Short)]));
     public Task<IHubAnswer> SetPostingRules(string? gathering, string? text) => Command(gathering, me => new SetPostingRules(me, Shape.Short(text)));
     public Task<IHubAnswer> AcceptRules(string? gathering, int version) => Command(gathering, me => new AcceptRules(me, version));
     public Task<IHubAnswer> Flag(string? gathering, long seq, string? reason) => Command(gathering, me => new Flag(me, seq, Shape.Short(reason)), inside: true);

@@ -1,4 +1,5 @@
 using Grains.Corrections;
+using Grains.Development;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
@@ -6,6 +7,7 @@ using Grains.Rules;
 using Grains.Suggestions;
 using Grains.Time;
 using Grains.Training;
+using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -23,6 +25,7 @@ public sealed class NoticeRoutes : IRoutes
 
     private static async Task<Answer<NoticesView>> Read(
         Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
+        Admissions admissions, VoteQueries votes,
         TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
@@ -43,6 +46,10 @@ public sealed class NoticeRoutes : IRoutes
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Training, $"{it.Subject}/{it.Kind}", "", "", it.At) { Title = it.Title, Training = it.Kind }),
+            .. (await admissions.Decided(member, since)).Select(static it =>
+                new NoticeView(it.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved, it.Id, "", it.NodeName, it.DecidedAt!.Value)),
+            .. (await votes.ToConfirm(member, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.Count, it.Gathering, "", "", it.At) { Title = it.Vote.Title }),
             .. (await notices.Codes(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Code, $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.Devices(member, since, cancellation)).Select(static it =>
@@ -85,6 +92,10 @@ public enum NoticeKind
     Code,
     /// <summary>Somebody signed in as the member on a device that was not known.</summary>
     Device,
+    /// <summary>The committee has voted on the branch's resolution about the member.</summary>
+    Approved, NotApproved,
+    /// <summary>The member is asked to confirm a paper count.</summary>
+    Count,
     /// <summary>Somebody answered the member in a chat or gathering.</summary>
     Answer,
     Mention,

@@ -6,7 +6,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import ConnectionLine from '@/shared/components/ConnectionLine.vue'
 import Figures from '@/officer/console/Figures.vue'
 import NamedSeats from '@/officer/console/NamedSeats.vue'
-import Quorum from '@/officer/console/Quorum.vue'
+import Gates from '@/officer/votes/Gates.vue'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import enAsk from '@/member/ask/words.en'
@@ -37,7 +37,7 @@ const refusal = {
 }
 
 beforeAll(async () => {
-  await useWords(['ask', 'console'])
+  await useWords(['votes', 'ask', 'console'])
   await useLocale('en')
   await useLocale('zh')
 })
@@ -137,12 +137,18 @@ describe('Figures', () => {
   })
 })
 
-describe('Quorum', () => {
-  const box = (eligibleInside: number) =>
-    mount(Quorum, { props: { counts: { ...counts(), eligibleInside } }, global: global() })
+describe('Gates', () => {
+  const box = (present: number) =>
+    mount(Gates, {
+      props: {
+        counts: { base: 59, present, onSite: 0, gate: 30, ballots: 0 },
+        gates: [{ rule: 'resolution', present: 30 }],
+      },
+      global: global(),
+    })
   it('says that a vote may be taken', () => {
     expect(box(30).attributes('data-met')).toBe('true')
-    expect(box(30).text()).toContain('可以表决')
+    expect(box(30).text()).toContain('人数已够')
   })
   it('says how many are missing', () => {
     expect(box(28).attributes('data-met')).toBe('false')

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
+using Web.Api;
 
 namespace Web.Live.Wire;
 
@@ -73,7 +74,18 @@ public static class BriefJson
         writer.WriteNumber("inside"u8, counts.Inside);
         writer.WriteNumber("eligible"u8, counts.Eligible);
         writer.WriteNumber("eligibleInside"u8, counts.EligibleInside);
+        Voting(writer, counts);
         writer.WriteEndObject();
+    }
+
+    /// <summary>The property <c>voting</c>, in a meeting that votes.</summary>
+    public static void Voting(Utf8JsonWriter writer, Counts counts)
+    {
+        if (counts.Voting is { } voting)
+        {
+            writer.WritePropertyName("voting"u8);
+            JsonSerializer.Serialize(writer, voting, ApiJson.Options);
+        }
     }
 
     private static void Time(Utf8JsonWriter writer, ReadOnlySpan<byte> name, DateTimeOffset? at)

@@ -1,6 +1,7 @@
 using System.Numerics;
 using System.Text.Json;
 using Grains.Gatherings;
+using Web.Api;
 
 namespace Web.Live.Wire;
 
@@ -140,6 +141,12 @@ public static class EntryJson
         if (entry.Poll is { } poll)
         {
             Form(writer, poll);
+        }
+
+        if (entry.Vote is { } vote)
+        {
+            writer.WritePropertyName("vote"u8);
+            JsonSerializer.Serialize(writer, vote, ApiJson.Options);
         }
 
         Numbers(writer, "c"u8, entry.Tally);

@@ -22,6 +22,18 @@ const { t, date } = useFormat()
       </p>
     </li>
   </ol>
+  <section v-for="it in file.resolutions" :key="it.id" data-testid="file-resolution">
+    <p class="spread">
+      <b>{{ t('development.resolution') }}</b>
+      <span class="tag" :class="{ pine: it.state === 'approved' }">{{
+        t(`development.approval.${it.state}`)
+      }}</span>
+    </p>
+    <p class="small">{{ it.resolution }}</p>
+    <p v-if="it.state === 'waiting'" class="small quiet">
+      {{ t('development.approveBy', { day: date(it.due) }) }}
+    </p>
+  </section>
 </template>
 
 <style scoped>

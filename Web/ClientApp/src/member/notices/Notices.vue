@@ -41,6 +41,9 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
 const links: typeof paths = {
   ...paths,
   hidden: (it) => talkPath(placeOf(it)),
+  approved: () => '/me/rights',
+  notApproved: () => '/me/rights',
+  count: (it) => `/votes/${it.id}`,
   bestLesson: (it) => talkPath(it.id),
   lessonWithdrawn: (it) => talkPath(it.id),
   disputeAnswered: () => '/me/month',

@@ -61,6 +61,9 @@ const words: typeof zh = {
     restored: 'Your message in “{title}” was restored on appeal',
     denied: 'Your appeal in “{title}” was denied; the message stays hidden',
   },
+  approved: 'The committee has approved the branch’s resolution about you',
+  notApproved: 'The committee did not approve the branch’s resolution about you',
+  count: 'Please check the count for “{title}”',
   newCode:
     '{name} gave you a new sign-in code; the old password stopped working. If you did not ask for it, tell the organisation above at once.',
   newDevice:

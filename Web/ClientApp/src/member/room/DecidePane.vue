@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Icon from '@/shared/components/Icon.vue'
+import { RoomVotes } from '@/member/votes/lazy'
 import PollCard from './PollCard.vue'
 import QuestionList from './QuestionList.vue'
 import type { RoomView } from './useRoom'
@@ -20,6 +21,7 @@ const closed = computed(() => shown.value.filter((it) => it.closed))
 
 <template>
   <div class="stack pane">
+    <RoomVotes v-if="room.holdsVotes.value" :room="room" :only="pinned ? 'ended' : undefined" />
     <section v-if="open.length" class="stack">
       <h2>{{ $t('room.deciding') }}</h2>
       <PollCard v-for="poll in open" :key="poll.s" :room="room" :poll="poll" :main="poll === asked" />

@@ -10,6 +10,7 @@ import { useWide } from '@/shared/components/useWide'
 import { useWords } from '@/shared/i18n'
 import type { RoomMessage } from '@/shared/live/roomItem'
 import { useRead } from '@/shared/live/useRead'
+import { RoomVotes } from '@/member/votes/lazy'
 import Composer from './Composer.vue'
 import Conversation from './Conversation.vue'
 import HandButton from './HandButton.vue'
@@ -61,10 +62,21 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
       <aside v-if="wide"><Loading :rows="6" /></aside>
     </div>
     <div v-else class="panes">
-      <aside v-if="panes" :aria-label="$t('room.hall')"><HallPane :room="room" /><AgendaPane v-if="proceedings.agenda.length" :room="room" /></aside>
+      <aside v-if="panes" :aria-label="$t('room.hall')">
+        <HallPane :room="room" /><AgendaPane v-if="proceedings.agenda.length" :room="room" />
+      </aside>
       <section class="middle" :aria-label="$t('room.log')">
-        <CurrentItem v-if="proceedings.agenda.length || proceedings.observers.length" class="top" :room="room" />
-<StudiedItem v-if="brief.topic === STUDY_TOPIC || hasMaterial" :key="proceedings.current" class="top" :gathering="id" />
+        <CurrentItem
+          v-if="proceedings.agenda.length || proceedings.observers.length"
+          class="top"
+          :room="room"
+        />
+        <StudiedItem
+          v-if="brief.topic === STUDY_TOPIC || hasMaterial"
+          :key="proceedings.current"
+          class="top"
+          :gathering="id"
+        />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"
@@ -76,6 +88,12 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
         <div v-if="!wide && asked && isOpen" class="poll" data-testid="poll-pinned">
           <PollCard :key="asked.s" :room="room" :poll="asked" main folds />
         </div>
+        <RoomVotes
+          v-if="!wide && isOpen && room.holdsVotes.value"
+          class="votes"
+          :room="room"
+          only="current"
+        />
         <footer>
           <RefusalNote :refusal="refusal" />
           <p v-if="!isOpen" class="notice" data-testid="room-read-only">
@@ -167,7 +185,7 @@ footer {
 }
 /* While somebody writes, the keyboard leaves little: that is the conversation's. */
 @media (max-width: 767px) and (max-height: 520px) {
-  .middle:has(textarea:focus) > :is(.top, .poll) {
+  .middle:has(textarea:focus) > :is(.top, .poll, .votes) {
     display: none;
   }
 }

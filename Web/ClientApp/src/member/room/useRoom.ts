@@ -9,6 +9,8 @@ import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 
+const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
+
 /** A room on a screen. The log is no reactive object: `version` moves at most once a frame, however many entries came. */
 export function useRoom(id: string, watching = false) {
   const live = useLive()
@@ -125,6 +127,8 @@ export function useRoom(id: string, watching = false) {
     notices: read(() => session.log.notices),
     decisions: read(() => session.log.decisions),
     polls,
+    votes: read(() => session.log.votes),
+    holdsVotes: computed(() => VOTING_KINDS.includes(brief.value?.type ?? '')),
     /** The poll to answer now, or else the latest. */
     asked: computed(
       () => polls.value.findLast((it) => !it.closed && !voted.has(it.poll.id)) ?? polls.value.at(-1),

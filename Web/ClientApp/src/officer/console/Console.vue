@@ -7,11 +7,11 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
 import Agenda from './Agenda.vue'
+import VotePanel from '@/officer/votes/VotePanel.vue'
 import Decide from './Decide.vue'
 import Polls from './Polls.vue'
 import Questions from './Questions.vue'
 import Queue from './Queue.vue'
-import Quorum from './Quorum.vue'
 import Roll from './Roll.vue'
 import Talk from './Talk.vue'
 import TopLine from './TopLine.vue'
@@ -65,9 +65,9 @@ const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
           <div v-if="shows('order')" class="pane stack">
             <Agenda :view="view" :live="live" />
+            <VotePanel v-if="live && room.holdsVotes.value" :gathering="id" :room="room" />
             <Queue v-if="live" :room="room" />
             <Polls :room="room" :live="live" :over="false" />
-            <Quorum v-if="live" :counts="counts" />
             <Decide v-if="live" :room="room" />
             <Questions v-if="live" :room="room" :live="live" />
           </div>

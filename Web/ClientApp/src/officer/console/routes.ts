@@ -14,6 +14,6 @@ export default [
       const brief = await readGathering(id).catch(() => undefined)
       return !brief || brief.mine?.officer || { name: 'room', params: { id } }
     },
-    meta: { full: true, words: ['minutes', 'branch', 'agenda', 'summon'] },
+    meta: { full: true, words: ['minutes', 'branch', 'agenda', 'summon', 'votes'] },
   },
 ] satisfies RouteRecordRaw[]

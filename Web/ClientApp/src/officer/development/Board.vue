@@ -46,7 +46,15 @@ function done() {
 const due = computed(() =>
   (board.value?.lines ?? []).filter((it) => it.due && daysTo(it.due, board.value!.today) <= 60),
 )
+const waiting = computed(() =>
+  (board.value?.lines ?? [])
+    .filter((it) => it.approveBy)
+    .sort((a, b) => a.approveBy!.localeCompare(b.approveBy!)),
+)
 const sections = computed(() => [
+  ...(waiting.value.length
+    ? [{ key: 'waiting', title: t('development.waiting'), lines: waiting.value }]
+    : []),
   { key: 'due', title: t('development.due'), lines: due.value },
   ...STAGES.map((stage) => ({
     key: stage,
@@ -55,6 +63,7 @@ const sections = computed(() => [
   })),
 ])
 function note(it: DevelopmentLine): string {
+  if (it.approveBy) return t('development.approval.waiting')
   if (!it.since) return t('development.undated')
   if (!it.due) return t('development.since', { day: date(it.since) })
   const days = daysTo(it.due, board.value!.today)

@@ -6,7 +6,7 @@ export default [
     name: 'org-development',
     component: () => import('./Board.vue'),
     meta: {
-      words: ['offices'],
+      words: ['offices', 'votes'],
       officer: true,
       tile: {
         order: 60,

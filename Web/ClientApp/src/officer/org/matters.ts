@@ -3,6 +3,7 @@ import { isStudy, talkPath } from '@/shared/live/ids'
 
 /** Where several matters of one kind are dealt with. Flags and minutes have no list: there the most urgent one opens. */
 const LISTS: Partial<Record<MatterView['kind'], string>> = {
+  admission: '/org/development',
   card: '/org/cards',
   census: '/census',
   chat: '/org/chats',
@@ -21,6 +22,7 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   census: (id) => `/census/${id}`,
   consultation: (id) => `/desk/${id}`,
   dues: (id) => `/org/dues?node=${id}`,
+  exclusion: (id) => `/org/voting?node=${id}`,
   fundReport: (id) => `/branch/funds?node=${id}`,
   funds: (id) => `/org/funds?node=${id}&tab=entries`,
   flags: (id) => (isStudy(id) ? talkPath(id) : `/console/${id}?tab=order`),

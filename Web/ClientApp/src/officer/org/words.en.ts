@@ -10,6 +10,18 @@ const words: typeof zh = {
   firstBy: 'the first is due {day}',
   console: 'Open the console',
   now: 'Under way',
+  admission: {
+    one: 'A membership resolution from {title} needs approval',
+    many: '{n} membership resolutions need approval',
+    act: 'Read',
+    line: 'The committee votes on each one in its meeting',
+  },
+  exclusion: {
+    one: '{title} asks to exclude absent voters',
+    many: '{n} organisations ask to exclude absent voters',
+    act: 'Decide',
+    line: '',
+  },
   card: {
     one: '{title} asks for an activity card',
     many: '{n} people ask for an activity card',

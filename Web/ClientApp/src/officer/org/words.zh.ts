@@ -8,6 +8,18 @@ export default {
   firstBy: '最早的{day}到期',
   console: '进主持台',
   now: '正在进行',
+  admission: {
+    one: '{title}有一份发展党员决议等党委审批',
+    many: '{n} 份发展党员决议等党委审批',
+    act: '看决议',
+    line: '须在党委会上逐个表决',
+  },
+  exclusion: {
+    one: '{title}报请部分党员不计入应到',
+    many: '{n} 个组织报请部分党员不计入应到',
+    act: '去审批',
+    line: '',
+  },
   card: {
     one: '{title}申请活动证',
     many: '{n} 人申请活动证',

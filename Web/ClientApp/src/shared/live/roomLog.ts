@@ -1,4 +1,4 @@
-import type { Proceedings } from '@/shared/api/schema'
+import type { Proceedings, VoteRecord } from '@/shared/api/schema'
 import {
   LIMITS,
   type Brief,
@@ -54,6 +54,8 @@ export class RoomLog {
   muted = new Set<string>()
   decisions: Entry[] = []
   polls: Poll[] = []
+  /** The votes that changed since the snapshot. Earlier ones are fetched, with what concerns only this member. */
+  votes: VoteRecord[] = []
   floor: Floor = EMPTY_FLOOR
   questions: Question[] = []
   proceedings = NO_PROCEEDINGS
@@ -90,6 +92,7 @@ export class RoomLog {
     this.muted = new Set(snapshot.muted ?? [])
     this.decisions = [...snapshot.decisions]
     this.polls = [...snapshot.polls]
+    this.votes = []
     this.floor = snapshot.floor
     this.proceedings = snapshot.proceedings ?? NO_PROCEEDINGS
     this.rules = snapshot.rules ?? undefined
@@ -127,6 +130,7 @@ export class RoomLog {
   frame(frame: Frame): Verdict {
     if (frame.e !== this.epoch) return 'epoch'
     if (frame.n) this.count(frame.n)
+    if (frame.voting && this.counts) this.counts = { ...this.counts, voting: frame.voting }
     this.head = Math.max(this.head, frame.h)
     this.applyAll(frame.m ?? [], frame.x ?? [], frame.t)
     return this.last < this.head ? 'gap' : 'ok'
@@ -195,6 +199,7 @@ export class RoomLog {
 
   private apply(entry: Message): void {
     this.polls = applyPoll(this.polls, entry)
+    if (entry.vote) this.votes = [...this.votes, entry.vote]
     this.floor = applyFloor(this.floor, entry)
     if (entry.k === 'proceedings') this.proceedings = entry.proceedings ?? NO_PROCEEDINGS
     this.questions = applyQuestion(this.questions, entry)

@@ -1,4 +1,4 @@
-import type { Proceedings } from '../schema'
+import type { Proceedings, VoteRecord } from '../schema'
 import type { Clip, EntryKind, Picture, PollForm, SentFile } from './answers'
 
 /** Entries of a room and what stands on them (docs/protocol.md §3). */
@@ -25,6 +25,7 @@ export interface Entry {
   /** When the text was last changed. */
   ed?: number | null
   poll?: PollForm | null
+  vote?: VoteRecord | null
   c?: number[] | null
   proceedings?: Proceedings
 }

@@ -18,6 +18,7 @@ export interface Frame {
   h: number
   /** expected, present, excused, inside */
   n?: [number, number, number, number] | null
+  voting?: Counts['voting']
   m?: Entry[] | null
   /** Runs [first, last] of messages that are not shown live: they are read by page. */
   x?: [number, number][] | null

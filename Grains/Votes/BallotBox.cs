@@ -1,0 +1,185 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
+using Grains.Gatherings;
+using Grains.Rules;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Votes;
+
+/// <summary>What the room needs to run a vote, and the meeting is not shown. It is stored as JSON; never rename a property.</summary>
+/// <param name="Base">Frozen at the opening, so that no ballot can be worked out from a change.</param>
+/// <param name="Granted">非在册 members who may vote too.</param>
+/// <param name="Electable">The people who may be written in.</param>
+internal sealed record VoteRolls(HashSet<string> Base, HashSet<string> Granted, Candidate[] Electable, Majority Majority, string[] Excludes)
+{
+    /// <summary>The voters who have been present at some point since the opening.</summary>
+    public HashSet<string> Came { get; init; } = [];
+
+    /// <summary>How many written opinions were valid at the opening.</summary>
+    public int Written { get; set; }
+
+    /// <summary>The paper count that the scrutineers are asked to confirm.</summary>
+    public EnteredCount? Entered { get; set; }
+}
+
+/// <summary>A paper count as it was entered. A confirmation names its <paramref name="Version"/>, so it never covers a later count.</summary>
+[GenerateSerializer, Immutable, Alias("entered-count")]
+public sealed record EnteredCount([property: Id(0)] long Version, [property: Id(1)] PaperCount Count);
+
+/// <summary>
+/// One vote and its ballots. In a secret vote, a ballot leaves a mark and raises the counts. The mark is a keyed hash of the voter,
+/// and its key is sealed with the counts, so both become unreadable when the vote ends (ADR 9).
+/// </summary>
+internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
+{
+    /// <summary>Ballots share their tables with polls, whose ids have no dot.</summary>
+    public const string Prefix = "vote.";
+
+    private const int Choices = 3;
+    private const int KeyNumbers = 8;
+    private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
+
+    private readonly Dictionary<string, Ballot> _ballots = [];
+    private readonly HashSet<string> _receipts = [];
+    private byte[] _markKey = RandomNumberGenerator.GetBytes(KeyNumbers * sizeof(int));
+
+    // Three numbers for each line, then one for each electable person: the length gives no write-in away.
+    private int[] _counts = new int[(Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length];
+
+    public VoteRecord Vote { get; set; } = vote;
+    public VoteRolls Rolls { get; } = rolls;
+    public string Key => Prefix + Vote.Id;
+    public bool IsOpen => Vote.State == VoteState.Open;
+    public bool IsSealed => Vote.Method == VoteMethod.Phone;
+    public int Lines => Math.Max(Vote.Candidates.Length, 1);
+    public int Seats => Math.Max(Vote.Seats, 1);
+    public int Ballots => _ballots.Count;
+    /// <summary>The key to its counts is gone, so it can't have a result.</summary>
+    public bool Lost { get; private set; }
+    public IEnumerable<Ballot> Named => _ballots.Values.Where(static ballot => ballot.Choices is not null);
+
+    public bool IsVoter(string member) => Rolls.Base.Contains(member) || Rolls.Granted.Contains(member);
+
+    public bool IsScrutineer(string member) => Vote.Scrutineers.Any(one => one.Member == member);
+
+    public bool HasVoted(string member) => _ballots.ContainsKey(MarkOf(member));
+
+    /// <summary>Recognises a retry, even after the key is gone. Only the voter's device knows the random id.</summary>
+    public bool HasTaken(CastBallot cast) => _receipts.Contains(ReceiptOf(cast));
+
+    public Refusal? Check(CastBallot cast)
+    {
+        if (cast.Choices.Length != Lines || !cast.Choices.All(Enum.IsDefined))
+        {
+            return Rulebook.VoteMarks;
+        }
+
+        if (cast.WriteIns.Length > cast.Choices.Count(static choice => choice == Choice.No) || !AreElectable(cast.WriteIns))
+        {
+            return Rulebook.VoteWriteIn;
+        }
+
+        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats ? Rulebook.VoteOverSeats : null;
+    }
+
+    public bool AreElectable(string[] people) => people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
+
+    public Ballot Take(CastBallot cast)
+    {
+        int[] places =
+        [
+            .. cast.Choices.Select(static (choice, line) => (line * Choices) + (int)choice),
+            .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
+        ];
+        var ballot = new Ballot(Key, MarkOf(cast.By.Member), ReceiptOf(cast), IsSealed ? null : places);
+        Add(ballot, places);
+        return ballot;
+    }
+
+    public BallotCount Seal() => new(Key, [.. MemoryMarshal.Cast<byte, int>(_markKey), .. _counts]);
+
+    public void ForgetKey() => CryptographicOperations.ZeroMemory(_markKey);
+
+    public void Load(IEnumerable<Ballot> ballots, int[]? seal)
+    {
+        foreach (var ballot in ballots)
+        {
+            Add(ballot, ballot.Choices ?? []);
+        }
+
+        Lost = IsSealed && seal is null;
+        if (seal is not null)
+        {
+            _markKey = MemoryMarshal.AsBytes(seal.AsSpan(0, KeyNumbers)).ToArray();
+            _counts = seal[KeyNumbers..(KeyNumbers + _counts.Length)];
+        }
+    }
+
+    /// <summary>The vote as it would be closed now. This changes nothing.</summary>
+    public VoteRecord Counted(Marks hands, Marks written)
+    {
+        var paper = Rolls.Entered?.Count;
+        var lines = paper?.Lines ?? [.. _counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
+        var ballots = paper?.Sums.Valid ?? (Ballots + hands.Total);
+        var granted = Rolls.Granted.Count(Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains);
+        // After a restart, a secret voter who came late and left is known only by their ballot.
+        var present = Math.Clamp(ballots - granted, Rolls.Came.Count(Rolls.Base.Contains), Vote.Base);
+        var needed = Gates.Ayes(Rolls.Majority, Vote.Base, present);
+        var motion = Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(written) : Marks.None;
+        var result = new VoteResult(ballots, motion.Ayes, motion.Noes, motion.Abstentions, Passed: motion.Ayes >= needed)
+        {
+            Lines =
+            [
+                .. Vote.Candidates.Zip(lines, static (who, line) => new VoteLine(who.Member, who.Name, line.Ayes, line.Noes, line.Abstentions, WrittenIn: false)),
+                .. WrittenIn(paper),
+            ],
+            Written = written.Total,
+            Granted = granted,
+            Hands = hands.Total,
+            Paper = paper?.Sums,
+        };
+        return Vote with { State = VoteState.Closed, Present = present, Needed = needed, Result = result };
+    }
+
+    public IRoomFact Row(DateTimeOffset now) => new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
+
+    private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
+        (paper?.WriteIns.Select(one => (Who: Rolls.Electable[PlaceOf(one.Person)], one.Ayes))
+            ?? Rolls.Electable.Zip(_counts.Skip(Lines * Choices), static (who, ayes) => (Who: who, Ayes: ayes)))
+        .Where(static one => one.Ayes > 0)
+        .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
+
+    private int PlaceOf(string person)
+    {
+        var first = Array.FindIndex(Rolls.Electable, Matches);
+        return first == Array.FindLastIndex(Rolls.Electable, Matches) ? first : -1;
+
+        bool Matches(Candidate one) => one.Member == person || one.Name == person;
+    }
+
+    private void Add(Ballot ballot, int[] places)
+    {
+        _ballots[ballot.Member] = ballot;
+        _receipts.Add(ballot.Id);
+        foreach (var place in places)
+        {
+            _counts[place]++;
+        }
+    }
+
+    private string MarkOf(string member) => IsSealed ? Convert.ToBase64String(HMACSHA256.HashData(_markKey, Encoding.UTF8.GetBytes(member))) : member;
+
+    private static string ReceiptOf(CastBallot cast) =>
+        Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes($"{cast.Vote}/{cast.By.Member}/{cast.ClientId}")));
+
+    private sealed record VoteRow(VoteRecord Vote, string Rolls, DateTimeOffset At, DateTimeOffset? ForgetAt) : IRoomFact
+    {
+        RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
+            insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)
+            values ({gathering}, {Vote.Id}, {Vote.Version}, {Vote.Topic}, {Vote.Subject}, {Vote.State}, {At}, {ForgetAt}, {VoteText.Write(Vote)}, {Rolls})
+            on conflict (gathering, id) do update set state = excluded.state, forget_at = excluded.forget_at, body = excluded.body, rolls = excluded.rolls
+            """);
+    }
+}

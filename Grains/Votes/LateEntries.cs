@@ -1,0 +1,100 @@
+using System.Text.Json.Serialization;
+using Grains.Gatherings;
+using Grains.Rules;
+using Grains.Text;
+using Grains.VirtualBranches;
+using Storage;
+
+namespace Grains.Votes;
+
+/// <summary>A meeting that was held without the hub.</summary>
+/// <param name="HeldAt">Its start, in Unix milliseconds.</param>
+/// <param name="Present">The members who came.</param>
+public sealed record EnterLate(
+    string? RequestId, [property: JsonRequired] GatheringType Type, string? Topic, long HeldAt, int Minutes, string[]? Present, string? Place = null,
+    AgendaItem[]? Agenda = null);
+
+/// <summary>
+/// 事后录入. The meeting is stored as already closed, so nobody is summoned and nobody earns points. Until its minutes are signed,
+/// its votes go through the same gates, paper desk and scrutineers as any other.
+/// </summary>
+public sealed class LateEntries(CommandRunner commands, HubDatabase database, Summoning summoning) : IFeature
+{
+    private const int ShortestMinutes = 5;
+    private static readonly TimeSpan Oldest = TimeSpan.FromDays(90);
+
+    /// <summary>Returns the meeting's id.</summary>
+    public Task<Outcome> Enter(Actor by, string node, EnterLate asked) => commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
+    {
+        if (await summoning.Find(by, node) is not { } place || Outside.IsOutside(place.Path))
+        {
+            return Rulebook.NotFound;
+        }
+
+        if ((await summoning.Ask(by, place, asked.Type) ?? Check(asked, now)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var charter = (summoning.Charter(by, place, asked.Type) with
+        {
+            Id = Ids.New("g-"),
+            Subtree = true,
+            Topic = PlainText.Clean(asked.Topic),
+            Place = PlainText.Clean(asked.Place),
+            OpensAt = asked.HeldAt.Moment(),
+        }).ByKind();
+        var roster = await database.Query<RosterLine>(Rosters.Lines(charter));
+        string[] present = [.. (asked.Present ?? []).Distinct()];
+        string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
+        if (present.Length < Math.Max(1, asked.Type.NeededToBegin(expected.Length)) || present.Except(expected).Any())
+        {
+            return Rulebook.LatePeople;
+        }
+
+        return Store(Closed(charter, asked, roster, present), present).Audit(VoteActions.EnterLate, charter.Id).Answer(charter.Id);
+    });
+
+    private static Refusal? Check(EnterLate asked, DateTimeOffset now) =>
+        asked.Type is GatheringType.Flash or GatheringType.JointActivity ? Rulebook.LateKind
+        : VoteText.Line(asked.Topic, RoomLimits.TopicCodePoints) is null ? Rulebook.TopicMissing
+        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints ? Rulebook.MeetingPlace
+        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null) ? Rulebook.Agenda
+        : asked.Minutes < ShortestMinutes || asked.Minutes > RoomLimits.LongestLength.TotalMinutes ? Rulebook.LengthOutOfRange
+        : asked.HeldAt < (now - Oldest).Ms() || asked.HeldAt > now.AddMinutes(-asked.Minutes).Ms() ? Rulebook.LateTime
+        : null;
+
+    private static Room Closed(GatheringCharter charter, EnterLate asked, IReadOnlyList<RosterLine> roster, string[] present)
+    {
+        var (end, agenda) = (charter.OpensAt.AddMinutes(asked.Minutes), AgendaItem.Checked(asked.Agenda ?? asked.Type.OfferedAgenda())!);
+        var terms = new GatheringTerms(GatheringState.Closed, charter.OpensAt, end, end, SlowSeconds: 0)
+        {
+            Proceedings = Proceedings.None with { Agenda = agenda, Current = agenda.Length },
+            Chaired = true,
+        };
+        var room = new Room(new GatheringRow(charter, terms, Epoch: "late", Head: 0, Fence: 0, end), new RoomOptions());
+        room.Attendance.Load(roster);
+        Array.ForEach(present, member => room.Attendance.Apply(new AttendanceMark(member, Inside: true, charter.OpensAt)));
+        return room;
+    }
+
+    private static Changes Store(Room room, string[] present)
+    {
+        IRoomFact[] facts = [room.Terms, MinutesDraft.Write(room)];
+        var changes = new Changes()
+            .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Epoch))
+            .Must($"update gathering set frozen = 1 where id = {room.Id}")
+            .Must(GatheringStore.InsertRoster(room.Charter))
+            .Must($"insert into late_entry (gathering) values ({room.Id})")
+            .Write(facts.Select(fact => new StatementWrite(fact.Row(room.Id))));
+        foreach (var member in present)
+        {
+            changes.Must($"""
+                insert into attendance_mark (gathering, member, inside, at)
+                values ({room.Id}, {member}, 1, {room.Terms.OpenedAt}), ({room.Id}, {member}, 0, {room.Terms.ClosedAt})
+                """);
+        }
+
+        return changes;
+    }
+}

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import type { Candidate } from '@/shared/api/schema'
+
+/** Picks a person to write in. A very large meeting has no list, so the name is typed. */
+defineProps<{ people: Candidate[] }>()
+const model = defineModel<string>({ default: '' })
+</script>
+
+<template>
+  <label class="field">
+    <span>{{ $t('votes.writeIn') }}</span>
+    <select v-if="people.length" v-model="model" class="input" data-testid="vote-write-in">
+      <option value="">{{ $t('votes.nobody') }}</option>
+      <option v-for="it in people" :key="it.member" :value="it.member">{{ it.name }}</option>
+    </select>
+    <input
+      v-else
+      v-model.trim="model"
+      class="input"
+      autocomplete="off"
+      maxlength="40"
+      data-testid="vote-write-in"
+    />
+  </label>
+</template>

@@ -1,0 +1,120 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useResource } from '@/member/training/requests'
+import { get, post } from '@/shared/api/http'
+import type { VoteMethod } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** The chair puts something to the vote. Without a title, the chair words the motion. */
+const props = defineProps<{
+  gathering: string
+  topic: string
+  subject?: string
+  title?: string
+  secret?: boolean
+  /** A committee also votes on posts and people, under a higher gate. */
+  committee?: boolean
+  /** The meeting has already chosen its scrutineers. */
+  scrutinised?: boolean
+}>()
+const emit = defineEmits<{ close: []; opened: [] }>()
+const ON_PEOPLE = ['admission', 'conversion', 'extension', 'cancellation']
+const { t } = useFormat()
+const id = props.gathering
+const { data: desk, refusal } = useResource(() => get('/api/gatherings/{id}/vote-desk', { id }))
+const methods = computed(() => desk.value?.methods.filter((it) => !props.secret || it !== 'open') ?? [])
+const form = ref({
+  topic: props.topic,
+  title: '',
+  method: 'paper' as VoteMethod,
+  note: '',
+  months: 6,
+  scrutineers: [] as string[],
+})
+const onSite = computed(() => desk.value?.onSite.filter((it) => it.member !== props.subject) ?? [])
+watch(methods, ([first]) => (form.value.method = first ?? 'paper'))
+
+async function open(vote: string) {
+  await post('/api/gatherings/{id}/votes', { ...form.value, id: vote, subject: props.subject ?? '' }, { id })
+  emit('opened')
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="title ?? t('votes.chair.new')"
+    :confirm="t('votes.chair.open')"
+    testid="vote-open"
+    :blocked="!desk"
+    :fault="refusal"
+    :run="open"
+    @close="emit('close')"
+  >
+    <template v-if="!title">
+      <label class="field">
+        <span>{{ t('votes.chair.motion') }}</span>
+        <textarea v-model="form.title" class="input" rows="2" required data-testid="vote-title" />
+        <TooLong :text="form.title" :most="200" />
+      </label>
+      <div v-if="committee" class="choices" role="radiogroup" :aria-label="t('votes.chair.motion')">
+        <label v-for="it in ['resolution', 'personnel']" :key="it" class="choice">
+          <input
+            v-model="form.topic"
+            type="radio"
+            name="topic"
+            :value="it"
+            :data-testid="`vote-topic-${it}`"
+          />
+          <span>{{ t(`votes.rule.${it}`) }}</span>
+        </label>
+      </div>
+    </template>
+    <label v-if="ON_PEOPLE.includes(topic)" class="field">
+      <span>{{ t('votes.chair.conduct') }}</span>
+      <textarea v-model="form.note" class="input" required data-testid="vote-note" />
+      <TooLong :text="form.note" :most="500" />
+    </label>
+    <label v-if="topic === 'extension'" class="field">
+      <span>{{ t('votes.chair.months') }}</span>
+      <input v-model.number="form.months" class="input" type="number" min="6" max="12" required />
+    </label>
+    <template v-if="desk">
+      <fieldset>
+        <legend class="legend">{{ t('votes.chair.method') }}</legend>
+        <div class="choices">
+          <label v-for="it in methods" :key="it" class="choice">
+            <input
+              v-model="form.method"
+              type="radio"
+              name="method"
+              :value="it"
+              :data-testid="`vote-method-${it}`"
+            />
+            <span>{{ t(`votes.method.${it}`) }}</span>
+          </label>
+        </div>
+      </fieldset>
+      <p v-if="desk.methods.includes('open') && !methods.includes('phone')" class="tiny quiet">
+        {{ t('votes.chair.noPhones') }}
+      </p>
+      <p v-if="form.method === 'paper'" class="small quiet">{{ t('votes.chair.onSiteOnly') }}</p>
+      <fieldset v-if="form.method === 'paper' && !scrutinised && onSite.length">
+        <legend class="legend">{{ t('votes.chair.scrutineers') }}</legend>
+        <div class="choices">
+          <label v-for="it in onSite" :key="it.member" class="choice">
+            <input
+              v-model="form.scrutineers"
+              type="checkbox"
+              :value="it.member"
+              data-testid="vote-scrutineer"
+            />
+            <span>{{ it.name }}</span>
+          </label>
+        </div>
+      </fieldset>
+    </template>
+  </FormSheet>
+</template>

@@ -1,0 +1,106 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useResource } from '@/member/training/requests'
+import { get, post } from '@/shared/api/http'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** The meeting policy and its versions. The root's secretary can change it. */
+const SWITCHES = [
+  'halfIsEnough',
+  'electByPresent',
+  'ageFromMeeting',
+  'staffMayStand',
+  'postsNeedMajority',
+] as const
+const { t, date } = useFormat()
+const { data, load } = useResource(() => get('/api/meeting-policy'))
+const form = ref<ReturnType<typeof draft>>()
+
+function draft() {
+  const { versions, policy, today } = data.value!
+  return {
+    version: versions.length,
+    policy: { ...(versions[0]?.policy ?? policy) },
+    reason: '',
+    source: '',
+    since: today,
+  }
+}
+
+async function save(requestId: string) {
+  await post('/api/meeting-policy', { ...form.value!, requestId })
+  await load()
+  form.value = undefined
+}
+</script>
+
+<template>
+  <section v-if="data" class="card stack" data-testid="meeting-policy">
+    <h2>{{ t('votes.policy.title') }}</h2>
+    <dl class="stack small">
+      <div v-for="it in SWITCHES" :key="it">
+        <dt class="quiet">{{ t(`votes.policy.${it}.name`) }}</dt>
+        <dd>{{ t(`votes.policy.${it}.${data.policy[it] ? 'on' : 'off'}`) }}</dd>
+      </div>
+      <div>
+        <dt class="quiet">{{ t('votes.policy.logYears') }}</dt>
+        <dd>{{ data.policy.logYears }}</dd>
+      </div>
+      <div v-if="data.policy.notApproving?.length">
+        <dt class="quiet">{{ t('votes.policy.notApproving') }}</dt>
+        <dd>{{ data.policy.notApproving.length }}</dd>
+      </div>
+    </dl>
+    <p v-for="it in data.versions" :key="it.version" class="tiny quiet">
+      {{ t('votes.policy.version', { n: it.version, day: date(it.since) }) }} · {{ it.source }} ·
+      {{ it.reason }}
+    </p>
+    <p v-if="data.maySet">
+      <button type="button" class="button slim" data-testid="policy-edit" @click="form = draft()">
+        {{ t('votes.policy.change') }}
+      </button>
+    </p>
+    <FormSheet
+      v-if="form"
+      :title="t('votes.policy.title')"
+      :confirm="t('act.save')"
+      testid="policy-save"
+      :run="save"
+      @close="form = undefined"
+    >
+      <label v-for="it in SWITCHES" :key="it" class="field">
+        <span>{{ t(`votes.policy.${it}.name`) }}</span>
+        <select v-model="form.policy[it]" class="input">
+          <option :value="false">{{ t(`votes.policy.${it}.off`) }}</option>
+          <option :value="true">{{ t(`votes.policy.${it}.on`) }}</option>
+        </select>
+      </label>
+      <label class="field">
+        <span>{{ t('votes.policy.logYears') }}</span>
+        <input v-model.number="form.policy.logYears" class="input" type="number" min="1" max="30" required />
+      </label>
+      <details v-if="data.committees.length" class="fold">
+        <summary class="small">{{ t('votes.policy.notApproving') }}</summary>
+        <div class="choices">
+          <label v-for="it in data.committees" :key="it.id" class="choice">
+            <input v-model="form.policy.notApproving" type="checkbox" :value="it.id" />
+            <span>{{ it.name }}</span>
+          </label>
+        </div>
+      </details>
+      <label class="field">
+        <span>{{ t('votes.reason') }}</span>
+        <input v-model="form.reason" class="input" maxlength="200" required data-testid="policy-reason" />
+      </label>
+      <label class="field">
+        <span>{{ t('votes.policy.source') }}</span>
+        <input v-model="form.source" class="input" maxlength="200" required data-testid="policy-source" />
+      </label>
+      <label class="field">
+        <span>{{ t('votes.policy.since') }}</span>
+        <input v-model="form.since" class="input" type="date" :min="data.today" required />
+      </label>
+    </FormSheet>
+  </section>
+</template>

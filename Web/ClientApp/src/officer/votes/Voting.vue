@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { useResource } from '@/member/training/requests'
+import NodePicker from '@/officer/offices/NodePicker.vue'
+import { useDeskNode } from '@/officer/offices/useDeskNode'
+import { useNodeNotices } from '@/officer/offices/useNodeNotices'
+import { get } from '@/shared/api/http'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import Exclusions from './Exclusions.vue'
+import Phones from './Phones.vue'
+import PolicyCard from './PolicyCard.vue'
+
+/** What an organisation and the level above settle before a meeting votes. */
+const desk = useDeskNode()
+const { node, nodes } = desk
+const { data, refusal, load } = useResource(async () => {
+  const id = node.value
+  return id ? { id, view: await get('/api/nodes/{id}/voting', { id }) } : undefined
+})
+watch(node, () => load())
+useNodeNotices(() => (node.value ? [node.value] : []), ['offices'], load)
+</script>
+
+<template>
+  <div class="page with-side">
+    <div class="stack">
+      <h1>{{ $t('votes.rules') }}</h1>
+      <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
+      <Loading v-else-if="!nodes" />
+      <NodePicker v-else v-model="node" :nodes="nodes" />
+      <template v-if="data?.id === node">
+        <Phones :node="node" :view="data.view" :reload="load" />
+        <Exclusions :node="node" :view="data.view" :reload="load" />
+      </template>
+      <StateBlock v-else-if="refusal" :refusal="refusal" retry @retry="load" />
+    </div>
+    <div class="stack"><PolicyCard /></div>
+  </div>
+</template>

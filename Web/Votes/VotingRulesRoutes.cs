@@ -1,0 +1,61 @@
+using Grains.Rules;
+using Grains.Time;
+using Grains.Votes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using Web.Api;
+using Web.Members;
+using Web.SignIn;
+
+namespace Web.Votes;
+
+/// <summary>What is settled before a meeting: the policy, permission to vote on phones, and exclusions.</summary>
+public sealed class VotingRulesRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/meeting-policy", Policy);
+        api.MapPost("/meeting-policy", async (SetMeetingPolicy asked, Acting by, MeetingPolicies policies) => Answers.Done(await policies.Set(by, asked)));
+        api.MapGet("/nodes/{id}/voting", Read);
+        api.MapPost("/nodes/{id}/phone-votes", async (string id, AllowPhones asked, Acting by, PhonePermissions phones) =>
+            Answers.Done(await phones.Set(by, id, asked)));
+        api.MapPost("/nodes/{id}/exclusions", async (string id, AskExclusion asked, Acting by, Exclusions exclusions) =>
+            Answers.Done(await exclusions.Ask(by, id, asked)));
+        api.MapPost("/exclusions/{id}", async (string id, DecideExclusion asked, Acting by, Exclusions exclusions) =>
+            Answers.Done(await exclusions.Decide(by, id, asked)));
+    }
+
+    private static async Task<Answer<MeetingPolicyView>> Policy(Acting by, MeetingPolicies policies, HubCalendar calendar, TimeProvider clock)
+    {
+        var (today, maySet) = (calendar.DateOf(clock.Now()), Rights.AskPolicy(by) is null);
+        return new MeetingPolicyView(today, await policies.On(today), await policies.Versions(), maySet, maySet ? await policies.Committees() : []);
+    }
+
+    private static async Task<Answer<NodeVotingView>> Read(
+        string id, Acting by, NodeDoor door, PhonePermissions phones, Exclusions exclusions, WithheldNames names, HubCalendar calendar, TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        if (await door.OpenAsync(id, by.Actor.Member, cancellation) is not { Node: var node })
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (Rights.AskPersonnel(by, node.Path) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var asked = await exclusions.Of(id);
+        var withheld = await names.AmongAsync(by, [.. asked.Select(static one => new Subject(one.Member, one.Path))], cancellation);
+        return new NodeVotingView(
+            calendar.DateOf(clock.Now()), node.Name, PhonePermissions.AskAbove(by, node) is null, await phones.Latest(id),
+            [.. asked.Select(one => withheld.Contains(one.Member) ? one with { Member = "", Name = "" } : one)]);
+    }
+}
+
+/// <summary>The policy that applies today, and all its versions.</summary>
+public sealed record MeetingPolicyView(DateOnly Today, MeetingPolicy Policy, MeetingPolicyVersion[] Versions, bool MaySet, IReadOnlyList<CommitteeName> Committees);
+
+/// <summary>What the level above has allowed an organisation.</summary>
+/// <param name="Above">The reader speaks for the level above.</param>
+public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhonePermission? Phones, Exclusion[] Exclusions);
