@@ -1,0 +1,201 @@
+using Grains.Corrections;
+using Grains.Development;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Grains.Rules;
+using Grains.Tests.Relations;
+using Grains.Votes;
+
+namespace Grains.Tests.Votes;
+
+public abstract partial class VoteSuite
+{
+    [Fact]
+    public async Task Of_60_voters_31_present_with_26_ayes_and_5_written_ones_admit()
+    {
+        var meeting = await VotingMeeting.Found(hub, 60, _committee);
+        var person = await Candidate(meeting);
+        await meeting.Summon(ahead: TimeSpan.FromHours(1));
+        Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Do(new AnnounceVote(person, On: true)));
+        // Voter 30 writes too, and then comes in time.
+        foreach (var voter in meeting.Voters[30..36])
+        {
+            Assert.Null(await meeting.Do(new SendOpinion(person, Choice.Aye), voter));
+        }
+
+        Assert.Equal(Rulebook.RightGuestHere, await meeting.Do(new SendOpinion(person, Choice.Aye), _committee.Chair));
+        await meeting.Restart(after: TimeSpan.FromHours(1));
+        Assert.Equal(Rulebook.OpinionLate, await meeting.Do(new SendOpinion(person, Choice.Aye), meeting.Voters[59]));
+        await meeting.Enter(..30);
+        Assert.Equal("vote.gate", (await meeting.Open(VoteMethod.Phone, BranchVotes.Admission, person))?.Rule);
+        await meeting.Enter(30..31);
+        Assert.Equal(Rulebook.VoteSecret, await meeting.Open(VoteMethod.Open, BranchVotes.Admission, person));
+        Assert.Null(await meeting.Open(VoteMethod.Phone, BranchVotes.Admission, person));
+        await meeting.Cast(..26, Choice.Aye);
+        await meeting.Cast(26..31, Choice.No);
+        await meeting.Restart();
+        await meeting.Enter(31..32);
+        Assert.Equal(Rulebook.VoteWritten, await meeting.Do(meeting.Ballot(meeting.Voters[31], Choice.No)));
+
+        var vote = await meeting.Close();
+        Assert.True(vote is { Needed: 31, Result: { Ayes: 31, Noes: 5, Written: 5, Passed: true } });
+        Assert.Contains("表现良好。应到有表决权的党员 60 人，实到 31 人", vote.Resolution, StringComparison.Ordinal);
+        Assert.DoesNotContain("王芳", vote.HallTitle, StringComparison.Ordinal);
+        Assert.Empty(await Seals(meeting));
+    }
+
+    [Fact]
+    public async Task Written_opinions_on_a_vote_that_was_never_held_are_destroyed()
+    {
+        var meeting = await VotingMeeting.Found(hub, 3, _committee);
+        var person = await Candidate(meeting);
+        await meeting.Summon(ahead: TimeSpan.FromHours(1));
+        Assert.Null(await meeting.Do(new AnnounceVote(person, On: true)) ?? await meeting.Do(new SendOpinion(person, Choice.No)));
+        await meeting.Restart(after: TimeSpan.FromHours(1));
+        await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        Assert.Single(await Seals(meeting));
+        Assert.Null(await meeting.Do(new Close(meeting.Chair)));
+        await Get<VoteStore>().Wake(hub.Grains, hub.Clock.GetUtcNow(), default);
+        Assert.Empty(await Seals(meeting));
+    }
+
+    [Fact]
+    public async Task Only_the_vote_of_the_nearest_party_committee_admits_and_probation_runs_from_the_branch_meeting()
+    {
+        var general = await VotingMeeting.Found(hub, 3, _committee, NodeKind.GeneralBranch);
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, general));
+        Assert.Equal(Rulebook.AdmissionReview, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, (await Person(branch, Category.Candidate)).Member));
+        var (person, day) = (await Candidate(branch), Today);
+        await branch.OnPaper(BranchVotes.Admission, person, 3, 0);
+        Assert.Equal(Category.Candidate, (await FileOf(person)).Stage);
+        Assert.Equal(Rulebook.AdmissionDecided, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, person));
+
+        hub.Clock.Advance(TimeSpan.FromDays(50));
+        Assert.Single(await ((Desks.IDesk)Get<Admissions>()).Waits(_committee.Chair, hub.Clock.GetUtcNow(), default));
+        Assert.Equal(Rulebook.VoteTopic, await (await Seated(general)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
+        await (await Seated(_committee)).OnPaper(ApprovalVotes.Topic, person, 4, 3);
+        var file = await FileOf(person);
+        Assert.Equal((Category.Probationary, day, day.AddYears(1)), (file.Stage, file.Since, file.Due));
+    }
+
+    [Fact]
+    public async Task A_resolution_lapses_after_3_months_and_a_rejected_one_changes_nothing()
+    {
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
+        var (person, due) = (await Candidate(branch), Today.AddMonths(3));
+        await branch.OnPaper(BranchVotes.Admission, person, 3, 0);
+        Assert.Single(await Get<Admissions>().Waiting(branch.Node.Path, due));
+        hub.Clock.Advance(TimeSpan.FromDays(due.DayNumber - Today.DayNumber + 1));
+        Assert.Equal(Rulebook.AdmissionLapsed, await (await Seated(_committee)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
+        await (await Seated(branch)).OnPaper(BranchVotes.Admission, person, 3, 0);
+        await _committee.OnPaper(ApprovalVotes.Topic, person, 3, 4);
+        Assert.Equal([AdmissionState.Lapsed, AdmissionState.Rejected], (await Get<Admissions>().Of(person, Today)).Select(static one => one.State));
+        Assert.Equal(Rulebook.AdmissionDecided, await FromPaper(person, Today));
+        Assert.Equal(Category.Candidate, (await FileOf(person)).Stage);
+    }
+
+    [Fact]
+    public async Task A_conversion_waits_for_the_end_of_probation_from_which_membership_age_counts()
+    {
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
+        Assert.Equal(Rulebook.DevelopmentProbation, await branch.Open(VoteMethod.Paper, BranchVotes.Conversion, await Probationer(branch, days: 364)));
+        var person = await Probationer(branch, days: 400);
+        await branch.OnPaper(BranchVotes.Conversion, person, 2, 1);
+        var before = await FileOf(person);
+        await (await Seated(_committee)).OnPaper(ApprovalVotes.Topic, person, 7, 0);
+        var after = await FileOf(person);
+        Assert.Equal((Category.Probationary, Category.Full, before.Due), (before.Stage, after.Stage, after.FullSince));
+    }
+
+    [Fact]
+    public async Task A_failed_conversion_leads_to_extension_then_cancellation_and_if_nothing_passes_nothing_changes()
+    {
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
+        var person = await Probationer(branch, days: 400);
+        var before = await FileOf(person);
+        Assert.Equal(Rulebook.AdmissionOrder, await branch.Open(VoteMethod.Paper, BranchVotes.Cancellation, person));
+        foreach (var topic in new[] { BranchVotes.Conversion, BranchVotes.Extension, BranchVotes.Cancellation })
+        {
+            Assert.Equal([topic], await Offered(branch));
+            await branch.OnPaper(topic, person, 1, 2);
+        }
+
+        Assert.Empty(await Offered(branch));
+        Assert.Empty(await Offered(await Seated(_committee)));
+        Assert.Equal(before, await FileOf(person));
+    }
+
+    [Fact]
+    public async Task Probation_is_extended_once_and_can_then_be_cancelled()
+    {
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
+        var person = await Probationer(branch, days: 600);
+        var due = (await FileOf(person)).Due!.Value;
+        await branch.OnPaper(BranchVotes.Conversion, person, 1, 2);
+        await branch.OnPaper(BranchVotes.Extension, person, 3, 0);
+        await (await Seated(_committee)).OnPaper(ApprovalVotes.Topic, person, 7, 0);
+        Assert.Equal(due.AddMonths(6), (await FileOf(person)).Due);
+
+        await (await Seated(branch)).OnPaper(BranchVotes.Conversion, person, 1, 2);
+        Assert.Equal([BranchVotes.Cancellation], await Offered(branch));
+        await branch.OnPaper(BranchVotes.Cancellation, person, 3, 0);
+        await _committee.OnPaper(ApprovalVotes.Topic, person, 7, 0);
+        Assert.Equal(Category.Guest, (await FileOf(person)).Stage);
+    }
+
+    [Fact]
+    public async Task No_click_admits_and_history_from_paper_needs_the_approving_committee_and_passing_counts()
+    {
+        var nearer = await VotingMeeting.Found(hub, 3, _committee, NodeKind.Committee);
+        var person = (await Person(await VotingMeeting.Found(hub, 3, nearer), Category.Candidate)).Member;
+        Assert.Equal(Rulebook.AdmissionApprover, await FromPaper(person, Today));
+
+        var policy = new SetMeetingPolicy(People.Request(), 0, new MeetingPolicy { NotApproving = [nearer.Node.Id] }, "未获授权", "县委文件", Today);
+        Assert.Equal(Rulebook.PolicyOnly, await Get<MeetingPolicies>().Set(nearer.Chair, policy));
+        Assert.Null(await Get<MeetingPolicies>().Set(_committee.Chair, policy));
+        var click = new TakeStep(People.Request(), DevelopmentStep.Admitted, Today, "记录");
+        Assert.Equal(Rulebook.AdmissionByVote, await Get<DevelopmentService>().Take(_committee.Chair, person, click));
+        Assert.Equal(Rulebook.AdmissionHistory, await FromPaper(person, Today, ayes: 30));
+        Assert.Null(await FromPaper(person, Today));
+    }
+
+    [Theory]
+    [InlineData(Category.Candidate, "probationary")]
+    [InlineData(Category.Probationary, "full")]
+    public async Task A_correction_neither_admits_nor_converts(Category category, string wanted)
+    {
+        var (person, corrections) = (await Person(_committee, category), Get<CorrectionService>());
+        var filed = await corrections.File(person.Member, new FileCorrection(People.Request(), CorrectionField.Category, wanted, "登记有误"));
+        Assert.Equal(Rulebook.AdmissionByVote, (await corrections.Decide(_committee.Chair, filed.Result, new(People.Request(), true, ""))).Refusal);
+    }
+
+    private static async Task<VotingMeeting> Seated(VotingMeeting organisation)
+    {
+        await organisation.Summon();
+        await organisation.OnSite(..);
+        return organisation;
+    }
+
+    private static async Task<IEnumerable<string>> Offered(VotingMeeting meeting) => (await meeting.Grain.ChairDesk(meeting.Chair))!.Offers.Select(static one => one.Topic);
+
+    private async Task<string> Candidate(VotingMeeting branch)
+    {
+        var (person, reviews) = ((await Person(branch, Category.Candidate, Relation.Unknown)).Member, Get<AdmissionReviews>());
+        Assert.Null(await reviews.Introduce(branch.Chair, person, new NameIntroducers(People.Request(), [branch.Voters[1].Member, branch.Voters[2].Member])));
+        Assert.Null(await reviews.Record(_committee.Chair, person, new RecordReview(People.Request(), Today, "预审意见")));
+        return person;
+    }
+
+    private async Task<string> Probationer(VotingMeeting branch, int days)
+    {
+        var person = (await Person(branch, Category.Candidate)).Member;
+        Assert.Null(await FromPaper(person, Today.AddDays(-days)));
+        return person;
+    }
+
+    private Task<Refusal?> FromPaper(string person, DateOnly day, int ayes = 31) => Get<DevelopmentService>().Take(
+        _committee.Chair, person, new TakeStep(People.Request(), DevelopmentStep.Admitted, day, "入党志愿书", Paper: new PaperHistory(new(60, 31, ayes), new(7, 5, 4), day)));
+
+    private async Task<DevelopmentFile> FileOf(string person) =>
+        await Get<DevelopmentService>().File(person, (await Get<IOrganisationStore>().Standing(person, default))!.Category);
+}
