@@ -50,6 +50,7 @@ internal static class DemoTenant
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
         await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
+        await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
