@@ -16,13 +16,14 @@ using Bench.Search;
 using Bench.Soak;
 using Bench.Study;
 using Bench.Summon;
+using Bench.Votes;
 using Spectre.Console;
 
 // Loads a hub the way a gathering does and measures what comes out: docs/performance.md. Standard output stays empty.
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 return await new RootCommand("bench: load for the hub")
 {
-    DuesCommand.Create(), EmergencyCommand.Create(),
+    BallotsCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     MonthCommand.Create(), NoonCommand.Create(), StockServer.Create(),
