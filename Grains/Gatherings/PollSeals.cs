@@ -235,7 +235,15 @@ internal sealed class TablePollSeals(HubDatabase database) : PollSeals
         {
             using var lease = await database.WriteAsync(CancellationToken.None);
             await lease.Connection.ExecuteAsync(PatienceSql);
-            await lease.Connection.ExecuteAsync(RewriteSql);
+            try
+            {
+                await lease.Connection.ExecuteAsync(RewriteSql);
+            }
+            finally
+            {
+                // Pooled connections keep their settings.
+                await lease.Connection.ExecuteAsync("reset lock_timeout");
+            }
         }
         catch (Exception error) when (error is DbException or TimeoutException or ObjectDisposedException or InvalidOperationException)
         {

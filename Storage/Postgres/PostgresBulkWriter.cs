@@ -15,7 +15,8 @@ internal sealed class PostgresBulkWriter : IBulkWriter
     public async Task WriteAsync(
         DbConnection connection, DbTransaction transaction, BulkTable table, IEnumerable<object?[]> rows, CancellationToken cancellation)
     {
-        if (await CopyAsync((NpgsqlConnection)connection, table, rows, cancellation) < AnalyzeFrom)
+        using var row = rows.GetEnumerator();
+        if (!row.MoveNext() || await CopyAsync((NpgsqlConnection)connection, table, row, cancellation) < AnalyzeFrom)
         {
             return;
         }
@@ -25,14 +26,14 @@ internal sealed class PostgresBulkWriter : IBulkWriter
     }
 
     private static async Task<ulong> CopyAsync(
-        NpgsqlConnection connection, BulkTable table, IEnumerable<object?[]> rows, CancellationToken cancellation)
+        NpgsqlConnection connection, BulkTable table, IEnumerator<object?[]> row, CancellationToken cancellation)
     {
         await using var writer = await connection.BeginBinaryImportAsync(table.Copy, cancellation);
         writer.Timeout = Longest;
-        foreach (var row in rows)
+        do
         {
             await writer.StartRowAsync(cancellation);
-            foreach (var value in row)
+            foreach (var value in row.Current)
             {
                 await (value switch
                 {
@@ -42,6 +43,7 @@ internal sealed class PostgresBulkWriter : IBulkWriter
                 });
             }
         }
+        while (row.MoveNext());
 
         return await writer.CompleteAsync(cancellation);
     }

@@ -56,6 +56,8 @@ internal sealed class PostgresDatabase : HubDatabase
                 ApplicationName = "hub",
                 MaxAutoPrepare = 128,
                 AutoPrepareMinUsages = 3,
+                // Hub leaves no state in a session, and resetting one adds seven statements to every query.
+                NoResetOnClose = true,
             };
             settings.Options = (settings.Options + " -c synchronous_commit=on").TrimStart();
             var pooled = settings.ToString();
