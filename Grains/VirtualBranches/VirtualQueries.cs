@@ -202,7 +202,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             select s.member, m.name, m.category, h.name as unit, s.since
             from membership s join member m on m.id = s.member join node h on h.id = m.node
             where s.node = {node} and s.until is null and s.kind in ('Virtual', 'Life')
-                and s.since >= {since} and (s.since > {since} or s.member > {member}){(string.IsNullOrEmpty(search) ? Nothing : named)}
+                and (s.since, s.member) > ({since}, {member}){(string.IsNullOrEmpty(search) ? Nothing : named)}
             order by s.since, s.member limit {Paging.Clamp(count)}
             """, cancellation);
     }
