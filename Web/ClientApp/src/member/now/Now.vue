@@ -63,6 +63,7 @@ const recent = computed(() =>
 const rowOf = (it: Brief) => ({ what: it.topic, line: lineOf(it) })
 useSaved('sessions', () => view.value?.live.map(rowOf))
 useSaved('later', () => view.value?.planned.map(rowOf))
+useSaved('recent', () => view.value && recent.value.map(rowOf))
 useSaved('answers', () =>
   answered.value.map((it) => ({ what: t('now.answered', { who: it.officerName ?? it.nodeName }) })),
 )

@@ -12,12 +12,12 @@ import { readSaved } from './saved'
 const { t, day, clock } = useFormat()
 const study = useStudy()
 study.recall()
-const { sessions, dues, chat, answers, notices, census, later } = readSaved()
+const { sessions, dues, chat, answers, notices, census, transfers, later, recent } = readSaved()
 const replies = study.week?.replies.map((it) => ({
   what: t('now.replied', { who: it.name }),
   line: it.text || t('room.voice'),
 }))
-const below = [chat?.rows, answers, replies, notices, census, later].flatMap((rows) => rows ?? [])
+const below = [chat?.rows, answers, replies, notices, census, transfers, later].flatMap((rows) => rows ?? [])
 </script>
 
 <template>
@@ -36,6 +36,12 @@ const below = [chat?.rows, answers, replies, notices, census, later].flatMap((ro
     <ul v-if="below.length" class="list">
       <ConcernRow v-for="(row, index) in below" :key="index" v-bind="row" />
     </ul>
+    <section v-if="recent?.length" class="stack">
+      <h2>{{ t('now.recent') }}</h2>
+      <ul class="list">
+        <ConcernRow v-for="(row, index) in recent" :key="index" v-bind="row" />
+      </ul>
+    </section>
     <p class="small quiet">{{ t('now.end') }}</p>
   </div>
   <OfflineDues v-else-if="dues?.unpaid" />

@@ -2,7 +2,7 @@ import { watchEffect } from 'vue'
 import { get } from '@/shared/api/http'
 import { OFFLINE_TODAY, useSession } from '@/shared/stores/session'
 
-type Part = 'sessions' | 'answers' | 'notices' | 'census' | 'later'
+type Part = 'sessions' | 'answers' | 'notices' | 'census' | 'transfers' | 'later' | 'recent'
 export interface SavedRow {
   what: string
   line?: string

@@ -5,12 +5,22 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { useLiveRead } from '@/shared/live/useNotice'
 import ConcernRow from '@/member/now/ConcernRow.vue'
+import { useSaved } from '@/member/now/saved'
 import { isClosed } from './stages'
 
 /** A transfer of mine that is on its way, for the page of today. Silent where there is none. */
 const { t } = useFormat()
 const own = shallowRef<OwnTransfers>()
-const running = computed(() => own.value?.transfers.filter((it) => !isClosed(it.state)) ?? [])
+const running = computed(() =>
+  own.value?.transfers
+    .filter((it) => !isClosed(it.state))
+    .map((it) => ({
+      id: it.id,
+      what: t('transfer.underway', { name: it.targetName }),
+      line: t(`transfer.state.${it.state}`),
+    })),
+)
+useSaved('transfers', () => running.value?.map(({ what, line }) => ({ what, line })))
 
 async function load() {
   const read = await readOwnTransfers().catch(() => undefined)
@@ -24,8 +34,8 @@ useLiveRead(['transfer'], load)
   <ConcernRow
     v-for="it in running"
     :key="it.id"
-    :what="t('transfer.underway', { name: it.targetName })"
-    :line="t(`transfer.state.${it.state}`)"
+    :what="it.what"
+    :line="it.line"
     :to="`/transfer/${it.id}`"
     :act="t('transfer.look')"
     data-testid="now-transfer"
