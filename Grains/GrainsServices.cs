@@ -22,6 +22,7 @@ public static class GrainsServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddFeatures(typeof(GrainsServices).Assembly);
         services.TryAddSingleton<HubCalendar>();
+        services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, Study.ReadingStorage>(Study.ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();
         services.AddOptions<RoomOptions>().BindConfiguration("Room");
         services.AddOptions<ConsultationOptions>().BindConfiguration("Consultation");

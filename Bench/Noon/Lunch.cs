@@ -86,8 +86,8 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
         await phone.ReflectAsync();
     });
 
-    /// <summary>Waits until the hub has had its minute to store the last reader's time.</summary>
-    public Task ReadingStoredAsync() => AtAsync(_lastRead + ReadingBeats.ReportEvery + TimeSpan.FromSeconds(5));
+    /// <summary>Waits until the hub has stored the last reader's totals.</summary>
+    public Task ReadingStoredAsync() => AtAsync(_lastRead + ReadingBeats.ReportEvery + ReadingPauses.Pause + TimeSpan.FromSeconds(5));
 
     /// <summary>What one minute of reading causes: four heartbeats and one report for each reader.</summary>
     public Task ReadOneMinuteAsync(Phone[] phones) => EachAsync(phones, async (phone, turn) =>

@@ -25,7 +25,7 @@ internal static class NoonCommand
     public static Command Create()
     {
         var members = Shared.Number("--members", Everyone, $"members who take part, at most {Everyone}");
-        var minutes = Shared.Number("--minutes", 10, "length of the break; warming up and measuring the heartbeats take 3 minutes more");
+        var minutes = Shared.Number("--minutes", 10, "length of the break; warming up and measuring the heartbeats take 5 minutes more");
         var (json, hub) = (Shared.Json(), Shared.Hub());
         var command = new Command("noon", "play a lunch break") { members, minutes, json, hub };
         command.SetAction((parsed, cancellation) => Pinning.RunAsync(

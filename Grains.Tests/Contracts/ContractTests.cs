@@ -94,7 +94,7 @@ public sealed class ContractTests
         var states = Contracts.GrainClasses.SelectMany(static t => t.GetConstructors()).SelectMany(static c => c.GetParameters())
             .Select(static p => (Grain: p.Member.DeclaringType!.Name, State: p.GetCustomAttribute<PersistentStateAttribute>()))
             .Where(static it => it.State is not null).Select(static it => $"{it.Grain}: {it.State!.StateName}").ToList();
-        Assert.Equal(["OwnStateGrain: own"], states);
+        Assert.Equal(["OwnStateGrain: own", "ReadingGrain: progress"], states.Order(StringComparer.Ordinal));
         Distinct(states, static it => it.Split(": ")[1]);
     }
 

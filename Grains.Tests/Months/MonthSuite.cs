@@ -364,6 +364,8 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
             hub.Clock.Advance(time);
             await hub.Grains.GetGrain<IReadingGrain>(member.Member).Add([new Stretch(item, from, from, from + time, IsHeard: false)]);
         }
+
+        Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Finish());
     }
 
     private async Task ReflectAsync(string item, Actor member, string text)

@@ -5,6 +5,8 @@ using Grains.Tests.Relations;
 using Grains.Tests.Storage;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Core.Internal;
+using Storage;
 
 namespace Grains.Tests.Study;
 
@@ -63,6 +65,41 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         await reader.Add([new Stretch("s-two", start.AddMinutes(1), start.AddMinutes(1), start.AddMinutes(2), IsHeard: false)]);
 
         Assert.Equal([("s-two", 60L), ("s-one", 60L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
+    }
+
+    [Fact]
+    public async Task A_minute_reported_by_two_nodes_counts_once_even_if_the_grain_is_lost_in_between()
+    {
+        var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
+        var reader = hub.Grains.GetGrain<IReadingGrain>(member);
+        await reader.Add([new Stretch("s-phone", start, start, start.AddSeconds(60), IsHeard: false)]);
+        await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+        await reader.Add([new Stretch("s-desk", start.AddSeconds(20), start.AddSeconds(20), start.AddSeconds(60), IsHeard: false)]);
+
+        Assert.Equal([("s-desk", 40L), ("s-phone", 20L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
+    }
+
+    [Fact]
+    public async Task Totals_become_facts_once_the_reader_pauses_even_after_an_outage_of_days()
+    {
+        var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
+        var (reader, database) = (hub.Grains.GetGrain<IReadingGrain>(member), hub.Services.GetRequiredService<HubDatabase>());
+        await reader.Add([new Stretch("s-one", start, start, start.AddSeconds(30), IsHeard: false)]);
+        Assert.Null(await reader.Finish());
+        await reader.Add([new Stretch("s-two", start, start.AddSeconds(30), start.AddSeconds(90), IsHeard: false)]);
+        Assert.Equal([30_000], await FactsAsync());
+
+        await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+        hub.Clock.Advance(TimeSpan.FromDays(3));
+
+        Assert.Equal([30_000, 60_000], await FactsAsync());
+        Assert.Empty(await database.Query<string>($"select state from reading_progress where member = {member}"));
+
+        async Task<IReadOnlyList<long>> FactsAsync()
+        {
+            await hub.Services.GetRequiredService<ReadingPauses>().Wake(hub.Grains, hub.Clock.Now(), default);
+            return await database.Query<long>($"select read_ms from reading where member = {member} order by nth");
+        }
     }
 
     [Fact]

@@ -1,10 +1,11 @@
+using Grains.Study;
 using Grains.Time;
 using Storage;
 
 namespace Grains.Months;
 
 /// <summary>What is, or will be, filed about one member.</summary>
-public sealed class MonthLines(HubDatabase database, MonthFacts facts, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class MonthLines(HubDatabase database, MonthFacts facts, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     private static readonly MonthFigure[] Figures = Enum.GetValues<MonthFigure>();
 
@@ -22,6 +23,7 @@ public sealed class MonthLines(HubDatabase database, MonthFacts facts, HubCalend
 
     public async Task<MonthLine> Of(string member, Month month, CancellationToken cancellation = default)
     {
+        await grains.GetGrain<IReadingGrain>(member).StoreTotals();
         var filed = await database.Query<MonthRow>($"select * from month_line where about = {month.Text} and member = {member} order by month, since", cancellation);
         // Months before the hub began to count have no row of their own, and will never be filed.
         var frozen = filed.Count > 0 || await database.First<string>($"select month from month_close where month >= {month.Text} limit 1", cancellation) is not null;

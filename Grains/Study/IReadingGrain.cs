@@ -10,6 +10,14 @@ public interface IReadingGrain : IGrainWithStringKey
     [Alias("add")]
     Task Add(Stretch[] stretches);
 
+    /// <summary>Stores the totals now, because the member is about to look at them.</summary>
+    [Alias("store-totals")]
+    Task<Refusal?> StoreTotals();
+
+    /// <summary>The member has stopped reading: stores the totals and drops the progress.</summary>
+    [Alias("finish")]
+    Task<Refusal?> Finish();
+
     /// <summary>Forgets what was read; how long stays.</summary>
     [Alias("clear")]
     Task<Refusal?> Clear();

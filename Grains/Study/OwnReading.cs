@@ -26,7 +26,7 @@ public sealed record ReadingView(int Goal, long Week, IReadOnlyList<ReadingDay> 
 public sealed record SetGoal(int Minutes);
 
 /// <summary>A member's reading time, which nobody else is shown and which is filed nowhere.</summary>
-public sealed class OwnReading(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class OwnReading(CommandRunner commands, HubDatabase database, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     public const int GoalMost = 600;
     internal const string Goal = "Goal";
@@ -34,6 +34,7 @@ public sealed class OwnReading(CommandRunner commands, HubDatabase database, Hub
 
     public async Task<ReadingView> Of(string member, CancellationToken cancellation = default)
     {
+        await grains.GetGrain<IReadingGrain>(member).StoreTotals();
         var today = calendar.DateOf(clock.GetUtcNow());
         var (since, monday) = (today.AddDays(1 - DaysShown), StudyRules.MondayOf(today));
         var goal = await database.First<string>($"select value from study_choice where member = {member} and kind = {Goal}", cancellation);

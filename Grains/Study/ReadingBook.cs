@@ -20,7 +20,7 @@ public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
 /// One member's reading time: each second counts once, however many devices are open and in whatever order their web nodes
 /// report it. So what went into the items of a day always adds up to the time that passed.
 /// </summary>
-public sealed class ReadingBook(HubCalendar calendar)
+public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
 {
     /// <summary>Nodes report once a minute: what is older than this is not taken from one item for another any more.</summary>
     public static readonly TimeSpan Open = TimeSpan.FromMinutes(5);
@@ -33,7 +33,9 @@ public sealed class ReadingBook(HubCalendar calendar)
 
     private readonly Dictionary<(DateOnly Day, string Item), ReadingTime> _times = [];
     // Those of late, one after the other: no two cover the same moment.
-    private List<Stretch> _latest = [];
+    private List<Stretch> _latest = [.. counted];
+
+    public IReadOnlyList<Stretch> Latest => _latest;
 
     public IReadOnlyDictionary<(DateOnly Day, string Item), ReadingTime> Times => _times;
 

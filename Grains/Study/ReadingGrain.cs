@@ -9,16 +9,18 @@ using Storage;
 namespace Grains.Study;
 
 /// <summary>
-/// Holds the member's last minutes, so that what several nodes report is counted once, and stores sums: their rows say the
-/// same however often they are written, so nothing is lost or counted twice where a node or this grain goes down.
+/// Holds a member's reading progress as persistent state, and counts what several web nodes report only once.
+/// The totals become facts when the member stops reading.
 /// </summary>
 [CollectionAgeLimit(Minutes = 5)]
-internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : Grain, IReadingGrain
+internal sealed class ReadingGrain(
+    [PersistentState("progress", ReadingStorage.Name)] IPersistentState<ReadingProgress> progress,
+    CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : Grain, IReadingGrain
 {
     private ReadingBook _book = new(calendar);
     // Under which number of its day an item is stored.
     private Dictionary<(DateOnly Day, string Item), int> _rows = [];
-    // What the rows say: a report that could not be stored is made up for by the next.
+    // The totals that are facts already.
     private Dictionary<(DateOnly Day, string Item), ReadingTime> _stored = [];
     private Dictionary<(string Rule, DateOnly Day), int> _given = [];
 
@@ -26,10 +28,12 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        (_book, _rows, _given) = (new ReadingBook(calendar), [], []);
+        (_book, _rows, _given) = (new ReadingBook(calendar, progress.State.Latest), [], []);
         var yesterday = calendar.DateOf(clock.GetUtcNow()).AddDays(-1);
+        // After a long outage, the progress is older than that.
+        var since = progress.State.Totals.Select(static it => it.Day).Append(yesterday).Min();
         foreach (var row in await database.Query<ReadingRow>($"""
-            select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading where member = {Id} and day >= {yesterday}
+            select day, nth, coalesce(item, cleared_item, '') as item, read_ms, heard_ms from reading where member = {Id} and day >= {since}
             """, cancellationToken))
         {
             // What was cleared still counts, under no name that an item can have.
@@ -39,6 +43,11 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
         }
 
         _stored = _book.Times.ToDictionary();
+        foreach (var total in progress.State.Totals)
+        {
+            _book.Restore(total.Day, total.Item, new ReadingTime(total.Read, total.Heard));
+        }
+
         // The last of each may have been stored without its points: it is claimed again, and the ledger knows.
         foreach (var (rule, day, count) in Earned())
         {
@@ -53,8 +62,29 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
             _book.Add(stretch);
         }
 
+        // Somebody who reads past midnight must not hold up the close of the month.
+        var open = calendar.DateOf(clock.GetUtcNow() - ReadingBook.Open);
+        if (Pending().Any(it => it.Key.Day < open))
+        {
+            await StoreTotals();
+        }
+
+        progress.State = new ReadingProgress([.. Pending().Select(static it => new ReadingTotal(it.Key.Day, it.Key.Item, it.Value.Read, it.Value.Heard))], [.. _book.Latest]);
+        if (await Try(progress.WriteStateAsync) is null)
+        {
+            await GivePoints();
+        }
+    }
+
+    public async Task<Refusal?> StoreTotals()
+    {
+        if (!Pending().Any())
+        {
+            return null;
+        }
+
         var changes = new Changes();
-        foreach (var (key, time) in _book.Times.Where(it => !_stored.TryGetValue(it.Key, out var was) || was != it.Value))
+        foreach (var (key, time) in Pending())
         {
             if (!_rows.TryGetValue(key, out var nth))
             {
@@ -70,23 +100,24 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
                 """);
         }
 
-        if (await commands.Run(changes, Id) is not null)
+        var refusal = await commands.Run(changes, Id);
+        if (refusal is null)
         {
-            return;
+            _stored = _book.Times.ToDictionary();
         }
 
-        _stored = _book.Times.ToDictionary();
+        return refusal;
+    }
 
-        Award[] awards = [.. Earned().SelectMany(it => Enumerable.Range(1, it.Count).Skip(_given.GetValueOrDefault((it.Rule, it.Day)))
-            .Select(nth => new Award(Id, it.Rule, $"{it.Day.Text()}/{nth}", clock.Now())))];
-        if (awards.Length > 0)
+    public async Task<Refusal?> Finish()
+    {
+        if (await StoreTotals() is { } refusal)
         {
-            await GrainFactory.GetGrain<IMemberGrain>(Id).Award(awards);
-            foreach (var (rule, day, count) in Earned())
-            {
-                _given[(rule, day)] = Math.Max(count, _given.GetValueOrDefault((rule, day)));
-            }
+            return refusal;
         }
+
+        await GivePoints();
+        return await Try(progress.ClearStateAsync);
     }
 
     public async Task<Refusal?> Clear()
@@ -100,13 +131,44 @@ internal sealed class ReadingGrain(CommandRunner commands, HubDatabase database,
         changes.May($"""
             delete from study_opened where member = {Id} and item not in (select id from study_item where urgent_at > {clock.Now() - Shelves.UrgentFor})
             """);
-        var refusal = await commands.Run(changes, Id);
+        var refusal = await Finish() ?? await commands.Run(changes, Id);
         if (refusal is null)
         {
             await OnActivateAsync(CancellationToken.None);
         }
 
         return refusal;
+    }
+
+    // What could not be stored stays in memory and goes out with the next report.
+    private static async Task<Refusal?> Try(Func<Task> store)
+    {
+        try
+        {
+            await store();
+            return null;
+        }
+        catch (OrleansException)
+        {
+            return Rulebook.Unavailable;
+        }
+    }
+
+    private IEnumerable<KeyValuePair<(DateOnly Day, string Item), ReadingTime>> Pending() =>
+        _book.Times.Where(it => !_stored.TryGetValue(it.Key, out var was) || was != it.Value);
+
+    private async Task GivePoints()
+    {
+        Award[] awards = [.. Earned().SelectMany(it => Enumerable.Range(1, it.Count).Skip(_given.GetValueOrDefault((it.Rule, it.Day)))
+            .Select(nth => new Award(Id, it.Rule, $"{it.Day.Text()}/{nth}", clock.Now())))];
+        if (awards.Length > 0)
+        {
+            await GrainFactory.GetGrain<IMemberGrain>(Id).Award(awards);
+            foreach (var (rule, day, count) in Earned())
+            {
+                _given[(rule, day)] = Math.Max(count, _given.GetValueOrDefault((rule, day)));
+            }
+        }
     }
 
     /// <summary>How often each rule has been met on each day.</summary>

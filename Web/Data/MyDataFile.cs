@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using Grains.Audit;
 using Grains.Members;
+using Grains.Study;
 using Grains.Time;
 using Grains.Training;
 using Storage;
@@ -21,6 +22,7 @@ public sealed class MyDataFile(
 
     public async Task WriteAsync(Stream stream, string member, CancellationToken cancellation)
     {
+        await grains.GetGrain<IReadingGrain>(member).StoreTotals();
         object?[][] looks =
         [
             ["at", "by", "action", "what", "place"],
