@@ -7,6 +7,7 @@ using Bench.Fuzz;
 using Bench.Journal;
 using Bench.Months;
 using Bench.Noon;
+using Bench.Opening;
 using Bench.Pictures;
 using Bench.Posts;
 using Bench.Province;
@@ -26,5 +27,5 @@ return await new RootCommand("bench: load for the hub")
     BallotsCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
-    MonthCommand.Create(), NoonCommand.Create(), StockServer.Create(),
+    MonthCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();
