@@ -49,7 +49,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Planned'") is null)
         {
             await FinishAsync(GatheringType.Lesson, DemoTalk.Lesson, noon.AddDays(-8), Length - Pause);
-            await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Underway);
+            await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Length / 2);
             await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
         }
 
@@ -62,8 +62,12 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
             return (id, await ToldGathering.PlanAsync(
                 _store, journal,
-                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens),
-                Length));
+                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens)
+                {
+                    Place = "三楼会议室", Guests = true,
+                }.ByKind(),
+                Length,
+                opens > now ? Proceedings.None with { Agenda = type.OfferedAgenda() } : null));
         }
 
         async Task FinishAsync(GatheringType type, DemoTalk talk, DateTimeOffset opened, TimeSpan lasted)
@@ -86,6 +90,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
 
             await gathering.TellAsync(opened + Arriving, new Enter(secretary, Device));
             Actor[] people = [secretary, .. called.Where(static (_, nth) => nth % OneOf != 0)];
+            await gathering.TellAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
             (RoomCommand Command, int Likes)[] said =
             [
                 .. talk.Lines.Select((line, nth) => (new Post(people[line.Who], $"said-{nth}", line.Text, null, null), line.Likes)),
@@ -121,6 +126,14 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await room.Submit(Device, [new Post(people[line.Who], $"later-{nth}", line.Text, null, null)]);
         }
     }
+
+    private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>
+    [
+        new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
+        new NameRecorder(chair, NamedPerson.Of(recorder)),
+        .. talk.Agenda.TakeWhile(static item => item.Gist.Length > 0)
+            .SelectMany((item, nth) => new RoomCommand[] { new GoToItem(chair, nth + 1), new WriteGist(recorder, nth + 1, item.Gist) }),
+    ];
 
     private static async Task PollAsync(ToldGathering gathering, DateTimeOffset at, string title, (string Option, int Share)[] options, Actor[] people)
     {

@@ -47,6 +47,7 @@ internal static class DemoTenant
         DemoSignIns.Write(folder, signIns);
         await DemoYear.ImportAsync(database, Arm(plan, signIns), cancellation);
         await new RosterWriter(database, TimeProvider.System).ImportAsync(DemoEnterprises.Plan(plan), null, cancellation);
+        await DemoGrid.RecordAsync(database, plan);
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
         await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
