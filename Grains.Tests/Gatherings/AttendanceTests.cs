@@ -116,10 +116,10 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         // The console disconnects. Anyone who is also in the room on another device stays.
         await gathering.Do(new Exit(above, "phone", Lost: true));
         await gathering.Do(new Exit(above, "desk", Lost: false));
-        Assert.Equal(1, (await gathering.Counts()).Inside);
+        Assert.True(Assert.Single(gathering.Stored.Marks).Inside);
 
         Assert.True((await gathering.Do(new Enter(HubFixture.Secretary, "desk", Watching: true))).Entrance!.MaySpeak);
-        Assert.Equal(2, (await gathering.Counts()).Inside);
+        Assert.Equal(1, (await gathering.Counts()).Inside);
         Assert.Equal(Rulebook.OfficerOnly, (await gathering.Do(new Enter(HubFixture.Actor("m-1"), "desk", Watching: true))).Refusal);
     }
 

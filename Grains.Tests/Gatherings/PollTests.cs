@@ -73,12 +73,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         Assert.Equal("poll.closed", (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-late", [0]))).Refusal!.Rule);
     }
 
-    [Theory]
-    [InlineData(true, Electorate.Everyone)]
-    [InlineData(false, Electorate.Voters)]
-    public async Task A_second_ballot_is_refused_and_a_retry_of_the_first_is_not(bool anonymous, Electorate electorate)
+    [Fact]
+    public async Task A_second_ballot_is_refused_and_a_retry_of_the_first_is_not()
     {
-        var gathering = await With(Form with { Anonymous = anonymous, Electorate = electorate });
+        var gathering = await With(Form with { Anonymous = true });
         Assert.Null((await Vote(gathering, "m-1", 0)).Refusal);
         Assert.Null((await Vote(gathering, "m-1", 0)).Refusal);
         Assert.Equal("poll.voted", (await gathering.Do(new Vote(HubFixture.Actor("m-1"), "p-1", "b-other", [1]))).Refusal!.Rule);
@@ -102,9 +100,6 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     [Theory]
-    [InlineData(Category.Full, Relation.Registered, Electorate.Voters, null)]
-    [InlineData(Category.Full, Relation.TemporaryLetter, Electorate.Voters, "right.relation-elsewhere")]
-    [InlineData(Category.Probationary, Relation.Registered, Electorate.Voters, "right.probationary")]
     [InlineData(Category.Probationary, Relation.Registered, Electorate.Members, null)]
     [InlineData(Category.Activist, Relation.Registered, Electorate.Members, "right.not-member")]
     [InlineData(Category.Activist, Relation.Registered, Electorate.Everyone, null)]
@@ -136,32 +131,10 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
     }
 
     [Fact]
-    public async Task A_formal_vote_opens_only_where_half_of_those_with_a_vote_are_in_the_room()
+    public async Task A_poll_cannot_be_limited_to_voters()
     {
-        var gathering = await new TestGathering(hub).Opened(5);
-        await gathering.Enter("m-1");
-        await gathering.Enter("m-2");
-        await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Electorate = Electorate.Voters }));
-        Assert.Equal("poll.quorum", (await gathering.Do(new OpenPoll(HubFixture.Secretary, Form.Id))).Refusal?.Rule);
-
-        await gathering.Enter("m-3");
-
-        Assert.Null((await gathering.Do(new OpenPoll(HubFixture.Secretary, Form.Id))).Refusal);
-    }
-
-    [Fact]
-    public async Task The_room_learns_how_a_formal_vote_went_only_when_it_closes()
-    {
-        var gathering = await With(Form with { Electorate = Electorate.Voters });
-        await Vote(gathering, "m-1", 2);
-        await gathering.Pass(RoomLimits.Beat);
-        Assert.Equal((1, null), (gathering.Stored.Log[^1].Value, gathering.Stored.Log[^1].Tally));
-        Assert.Null((await Poll(gathering, Observer())).Counts);
-
-        await gathering.Do(new ClosePoll(HubFixture.Secretary, "p-1"));
-
-        var closed = await Poll(gathering, Observer());
-        Assert.Equal([0, 0, 1], closed.Counts!);
+        var gathering = await new TestGathering(hub).Opened(1);
+        Assert.Equal("poll.voters", (await gathering.Do(new PreparePoll(HubFixture.Secretary, Form with { Electorate = Electorate.Voters }))).Refusal?.Rule);
     }
 
     [Fact]

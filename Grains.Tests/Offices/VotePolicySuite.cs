@@ -67,17 +67,14 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Where_it_applied_the_vote_counts_the_poll_says_so_and_it_is_on_record()
+    public async Task Where_it_applied_the_roster_says_so_and_it_is_on_record()
     {
         var guest = await _people.PersonAsync(relation: Relation.Pocket);
         Assert.Null(await SetAsync(_people.Above));
         var charter = Charter();
         var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
         Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
-        var form = new PollForm("p-1", "表决", ["同意", "不同意"], 1, Anonymous: false, Electorate.Voters);
-        await SubmitAsync(room, new Enter(guest, "d-1"), new Enter(_people.Officer, "d-2"), new PreparePoll(_people.Officer, form), new OpenPoll(_people.Officer, "p-1"), new Vote(guest, "p-1", "c-1", [0]));
-        var opened = (await new GatheringStore(hub.Database).Entries(charter.Id, 0, 100, Scene.None)).Single(static e => e.Kind == EntryKind.PollOpened);
-        Assert.Equal(1, opened.Poll!.Granted);
+        Assert.Equal(guest.Member, Assert.Single((await room.Roster(0, 10, null)).Lines, static it => it.Line.Granted).Line.Member);
         Assert.Equal(1, await _people.Scene.ScalarAsync<long>(
             "select count(*) from audit where subject = @Id and action = 'vote-policy.applied'", new { charter.Id }));
     }
@@ -112,7 +109,4 @@ public abstract class VotePolicySuite(GrainsOverStorage hub) : IAsyncLifetime
         return await hub.Services.GetRequiredService<VotePolicyService>().Set(by, node ?? _people.Branch.Id, new SetVotePolicy(
             People.Request(), version, allowed, reason, now.AddMinutes(-1).ToUnixTimeMilliseconds(), now.AddDays(days).ToUnixTimeMilliseconds()));
     }
-
-    private static async Task SubmitAsync(IGatheringGrain room, params RoomCommand[] commands) =>
-        Assert.All(await room.Submit("test", commands), static answer => Assert.Null(answer.Refusal));
 }

@@ -97,6 +97,6 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         // By member, so that rows do not lie in the order in which people voted.
         Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
         BallotCounts = [.. _counts.Values],
-        Facts = [.. _facts, .. Told.Select(member => new Word(member, Urgency.Soon, at)), .. Terms is null ? [] : new IRoomFact[] { Terms }],
+        Facts = [.. _facts, .. Told.Where(static member => !Guests.IsGuest(member)).Select(member => new Word(member, Urgency.Soon, at)), .. Terms is null ? [] : new IRoomFact[] { Terms }],
     };
 }

@@ -141,15 +141,12 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         [.. (await database.Query<string>($"select form from prepared_poll where gathering = {gathering} order by poll", cancellation)).Select(PollJson.Form)];
 
     /// <summary>Who voted, by member id.</summary>
-    public async Task<IReadOnlyList<NamedBallot>> Ballots(string gathering, PollState poll, CancellationToken cancellation = default)
-    {
-        var ballots = await database.Query<NamedBallot>($"""
+    public Task<IReadOnlyList<NamedBallot>> Ballots(string gathering, PollState poll, CancellationToken cancellation = default) =>
+        database.Query<NamedBallot>($"""
             select r.member, r.name, r.unit, r.category, r.relation, b.choices as chosen
             from ballot b join roster_line r on r.gathering = b.gathering and r.member = b.member
             where b.gathering = {gathering} and b.poll = {poll.Opened.Poll!.Id} order by r.member
             """, cancellation);
-        return poll.IsSealed ? [.. ballots.Select(static ballot => ballot with { Chosen = null })] : ballots;
-    }
 
     /// <summary>All versions of the minutes, the first first; drafts have no signature.</summary>
     public async Task<MinutesVersion[]> Minutes(string gathering, CancellationToken cancellation = default) =>

@@ -67,7 +67,7 @@ internal sealed partial class Room
             members.Add(answered);
         }
 
-        foreach (var member in members.Where(member => member != message.Author).Distinct())
+        foreach (var member in members.Where(member => member != message.Author && !Guests.IsGuest(member)).Distinct())
         {
             draft.Add(new PersonalCall(message.Seq, message.Author!, draft.At, member));
         }

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Grains.Points;
 using Grains.Rules;
 using Grains.Text;
 using Storage;
@@ -62,13 +63,13 @@ public sealed record PollForm(
     [property: Id(4)] bool Anonymous,
     [property: Id(5)] Electorate Electorate)
 {
-    /// <summary>How many of those who may answer vote by a policy (S0-35), told to the room when it opens; 0 as a rule.</summary>
+    /// <summary>Only in old polls for voters: how many of them had their vote by a policy.</summary>
     [Id(6), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Granted { get; init; }
 
-    /// <summary>An informal named poll shows its result while it is open, and votes can be changed until it closes.</summary>
+    /// <summary>A named poll shows its result while it is open, and votes can be changed until it closes.</summary>
     [JsonIgnore]
-    public bool Revisable => !Anonymous && Electorate != Electorate.Voters;
+    public bool Revisable => !Anonymous;
 
     /// <summary>The form with its texts cleaned; null where it breaks <see cref="Rulebook.PollForm"/>.</summary>
     public PollForm? Checked()
@@ -101,9 +102,6 @@ public sealed record PollState(
     [property: Id(2)] int[]? Counts,
     [property: Id(3)] bool Closed)
 {
-    /// <summary>A formal vote tells who has voted while it is open, never how.</summary>
-    internal bool IsSealed => !Closed && Opened.Poll!.Electorate == Electorate.Voters;
-
     /// <summary>The polls after one more entry; entries of other kinds change nothing.</summary>
     public static IReadOnlyList<PollState> Apply(IReadOnlyList<PollState> polls, Entry entry) => entry.Kind switch
     {
@@ -161,9 +159,9 @@ internal sealed partial class Room
             return Refuse(Rulebook.PollForm);
         }
 
-        if (form.Electorate == Electorate.Voters && VirtualBranches.Outside.IsOutside(Charter.NodePath))
+        if (form.Electorate == Electorate.Voters)
         {
-            return Refuse(Rulebook.VirtualNoVote);
+            return Refuse(Rulebook.PollVoters);
         }
 
         if (Polls.Opened(form.Id) is not null)
@@ -210,17 +208,16 @@ internal sealed partial class Room
             return Refuse(Rulebook.PollTarget);
         }
 
-        if (form.Electorate == Electorate.Voters && 2 * Counts.EligibleInside < Counts.Eligible)
+        if (form.Electorate == Electorate.Voters)
         {
-            return Refuse(Rulebook.PollQuorum);
+            return Refuse(Rulebook.PollVoters);
         }
 
         Put(draft, new PollDraft(form.Id, Form: null));
         var eligible = Attendance.People.Count(w => AskBallot(w, form) is null);
-        var granted = form.Electorate == Electorate.Voters ? Attendance.People.Count(static w => w.Line is { Granted: true }) : 0;
         return Order(
             draft,
-            new Entry(draft.NextSeq, EntryKind.PollOpened, draft.At, open.By.Member, open.By.Name, Value: eligible, Poll: form with { Granted = granted }),
+            new Entry(draft.NextSeq, EntryKind.PollOpened, draft.At, open.By.Member, open.By.Name, Value: eligible, Poll: form),
             PollActions.Open);
     }
 
@@ -274,6 +271,11 @@ internal sealed partial class Room
         }
 
         var ballot = new Ballot(vote.Poll, who.Member, vote.ClientId, poll.Form.Anonymous ? null : vote.Choices);
+        if (!poll.Form.Anonymous && poll.BallotOf(who.Member) is null)
+        {
+            RewardAnswer(draft, poll, who.Member);
+        }
+
         poll.Add(ballot, vote.Choices);
         draft.Add(ballot);
         if (poll.Form.Anonymous)
@@ -285,9 +287,16 @@ internal sealed partial class Room
     }
 
     private static Refusal? AskBallot(Attendee who, PollForm form) =>
-        who.Line is not { } line ? Rulebook.PollNotOnRoster
-        : Rights.Ask(line.Belonging, form.Electorate)
-            ?? (form.Electorate == Electorate.Voters && !line.Eligible ? Rulebook.RightGuestHere : null);
+        who.Line is not { } line || Guests.IsGuest(who.Member) ? Rulebook.PollNotOnRoster : Rights.Ask(line.Belonging, form.Electorate);
+
+    // Answering a poll of one's own earns nothing, or one person could collect points alone.
+    private void RewardAnswer(Draft draft, OpenedPoll poll, string member)
+    {
+        if (Charter.Type.EarnsPoints() && member != poll.AskedBy && Attendance.Find(member) is { Earns: true })
+        {
+            draft.Add(new Award(member, PointRules.Poll, SourceOf(poll.Seq), draft.At));
+        }
+    }
 
     /// <summary>Tells the room how running polls stand, where that has changed; one that has lost its counts ends, so that it can be held again.</summary>
     private void TellPolls(Draft draft)
@@ -310,6 +319,11 @@ internal sealed partial class Room
         if (poll.Form.Anonymous)
         {
             draft.Set(new BallotCount(poll.Form.Id, Counts: null));
+            // Only now, because a ledger entry has a time and would show the order in which people answered.
+            foreach (var member in poll.Answered)
+            {
+                RewardAnswer(draft, poll, member);
+            }
         }
     }
 
@@ -363,7 +377,7 @@ internal sealed class PollBook
     {
         if (entry is { Kind: EntryKind.PollOpened, Poll: { } form })
         {
-            _opened[form.Id] = new OpenedPoll(entry.Seq, form);
+            _opened[form.Id] = new OpenedPoll(entry.Seq, form) { AskedBy = entry.Author };
         }
         else if (entry.Kind is EntryKind.PollTally or EntryKind.PollClosed
             && _opened.Values.FirstOrDefault(p => p.Seq == entry.Target) is { } poll)
@@ -402,6 +416,7 @@ internal sealed class OpenedPoll(long seq, PollForm form)
     private int[] _counts = new int[form.Options.Length];
     public long Seq => seq;
     public PollForm Form => form;
+    public string? AskedBy { get; init; }
     public bool Closed { get; set; }
     /// <summary>It is closed and its tally was told.</summary>
     public bool HasResult { get; set; }
@@ -411,6 +426,7 @@ internal sealed class OpenedPoll(long seq, PollForm form)
     public (long Turnout, int[]? Tally) Told { get; set; } = (0, new int[form.Options.Length]);
     public bool IsTold => Told.Turnout == Turnout && (Tally is not { } tally || tally.AsSpan().SequenceEqual(Told.Tally));
     public int Turnout => _ballots.Count;
+    public IEnumerable<string> Answered => _ballots.Keys.Order(StringComparer.Ordinal);
     public int[] Counts => [.. _counts];
     /// <summary>The counts as the room may know them now.</summary>
     public int[]? Tally => Closed || form.Revisable ? Counts : null;

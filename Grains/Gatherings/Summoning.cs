@@ -4,6 +4,7 @@ using Grains.Gateways;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Time;
+using Grains.Votes;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -45,7 +46,7 @@ public sealed record NameCentre(string? RequestId, string? Unit = null);
 
 /// <summary>Who may call which kind of meeting, and who would be expected.</summary>
 public sealed class Summoning(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, TimeProvider clock) : IFeature
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, MeetingPolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>The node, unless the person is a stranger to it.</summary>
     public async Task<NodeRow?> Find(Actor by, string id) =>
@@ -101,7 +102,7 @@ public sealed class Summoning(
             join member m on m.id = l.member join node h on h.id = m.node order by l.unit, l.name, l.member
             """);
         var gaps = await Gaps(charter, $"n.id in ({Rosters.Units(charter)}) and {Rosters.IsGap(charter)}");
-        return new MeetingPreview(expected, invited, names, gaps, charter.Type.Votes() ? Needs(voters) : null, charter.Type.NeededToBegin(expected));
+        return new MeetingPreview(expected, invited, names, gaps, charter.Type.Votes() ? await Needs(voters) : null, charter.Type.NeededToBegin(expected));
     }
 
     public async Task<bool> Invites(GatheringCharter charter, string member) =>
@@ -181,5 +182,9 @@ public sealed class Summoning(
         return new UnitGaps(rows.Count == 0 ? 0 : rows[0].Count, [.. rows.Select(static row => row.Name)]);
     }
 
-    private static VoteNeeds Needs(int voters) => new(voters, (voters + 1) / 2, (voters / 2) + 1);
+    private async Task<VoteNeeds> Needs(int voters)
+    {
+        var policy = await policies.On(calendar.DateOf(clock.Now()));
+        return new VoteNeeds(voters, Gates.Present(VoteRule.Resolution, voters, policy.HalfIsEnough), Gates.Majority(voters));
+    }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Gatherings;
 using Storage;
 using Storage.Queries;
 
@@ -21,6 +22,9 @@ public sealed record EarnedPoints(
     [property: JsonIgnore] string? Topic)
 {
     public PointSource Source => PointSource.Of(Origin, Topic);
+
+    /// <summary>The kind of the gathering that earned it.</summary>
+    public GatheringType? Kind { get; init; }
 
     public bool Reversal { get; init; }
 }
@@ -55,8 +59,15 @@ public sealed class PointQueries(HubDatabase database) : IFeature
             """, cancellation))!;
     }
 
-    /// <summary>The rules in force, each in its latest version.</summary>
-    public Task<IReadOnlyList<PointsByRule>> Rules(string member, DateOnly today, CancellationToken cancellation = default) => database.Query<PointsByRule>($"""
+    /// <summary>The rules in force, each in its latest version. A cap that rules share is shown less what the others have used.</summary>
+    public async Task<IReadOnlyList<PointsByRule>> Rules(string member, DateOnly today, CancellationToken cancellation = default)
+    {
+        var rules = await InForce(member, today, cancellation);
+        var sharing = rules.ToLookup(static it => PointRules.CapOf(it.Rule));
+        return [.. sharing.SelectMany(static all => all.Select(it => it with { Cap = it.Cap + it.Today - all.Sum(static other => other.Today) }))];
+    }
+
+    private Task<IReadOnlyList<PointsByRule>> InForce(string member, DateOnly today, CancellationToken cancellation) => database.Query<PointsByRule>($"""
         select r.id as rule, r.zh, r.en, r.daily_cap as cap,
             (select cast(coalesce(sum(l.points), 0) as bigint) from ledger l
                 where l.member = {member} and l.local_date = {today} and l.rule = r.id) as today
@@ -72,7 +83,7 @@ public sealed class PointQueries(HubDatabase database) : IFeature
     public Task<IReadOnlyList<EarnedPoints>> Page(
         string member, string? rule = null, DateOnly? day = null, long? before = null, CancellationToken cancellation = default) => database.Query<EarnedPoints>($"""
         select l.seq, l.rule, coalesce(r.zh, l.rule) as zh, coalesce(r.en, l.rule) as en, l.points, l.at, l.local_date as "date", l.source as origin, coalesce(g.topic, t.title) as topic,
-            l.reversal
+            l.reversal, g.type as kind
         from ledger l
         left join point_rule r on r.id = l.rule and r.version = l.rule_version
         left join gathering g on g.id = substr(l.source, 1, 24)

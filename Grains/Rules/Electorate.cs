@@ -7,6 +7,6 @@ public enum Electorate
     Everyone,
     /// <summary>党员: the Party's members, wherever their formal relation is.</summary>
     Members,
-    /// <summary>有表决权的党员: registered full members only.</summary>
+    /// <summary>有表决权的党员: only in old polls. What binds is now decided by a vote.</summary>
     Voters,
 }

@@ -75,6 +75,10 @@ public static class Rulebook
     public static readonly Refusal KindBranchOrGroup = new("kind.branch-or-group", "组织生活会由党支部或党小组召开。", "Only a branch or a Party group can hold this meeting.");
     public static readonly Refusal KindUnits = new("kind.units", "由党委、党总支、联盟、集群或网格召集下属和挂靠的单位。", "This is for a committee, general branch, alliance, cluster or grid and its units.");
     public static readonly Refusal KindGuests = new("kind.guests", "只有闪聚、党课、主题党日和联合活动可以邀请来宾。", "Only flash gatherings, Party lessons, theme days and joint activities can have guests.", 400);
+    public static readonly Refusal GuestName = new("guest.name", "请填写姓名，最多 20 个字。", "Enter your name, up to 20 characters.", 400);
+    public static readonly Refusal GuestCode = new("guest.code", "链接或签到码不对，或者已经失效。请向主办方索取。", "That link or code is wrong or no longer works. Ask the host for a new one.", 404);
+    public static readonly Refusal GuestsFull = new("guest.full", "来宾已满 500 人。", "This meeting already has 500 guests.");
+    public static readonly Refusal NoGuests = new("guest.closed", "这次会议不向来宾开放。", "This meeting isn't open to guests.");
     public static readonly Refusal MeetingPlace = new("gathering.place", "地点最多 100 个字。", "The place can have up to 100 characters.", 400);
     public static readonly Refusal TwoThirds = new("gathering.two-thirds", "民主生活会要有三分之二以上的成员到会才能开始。", "This meeting can't begin until two thirds of the committee are present.");
     public static readonly Refusal ChairNamed = new("chair.named", "有表决的会议由本组织的书记，或书记委托的副书记、委员召集和主持。", "A meeting that votes is called and chaired by the organisation's own secretary, or by a deputy or committee member the secretary has named.", 403);
@@ -98,7 +102,7 @@ public static class Rulebook
     public static readonly Refusal LengthOutOfRange = new("gathering.length", "时长应在 5 分钟到 4 小时之间。", "A gathering lasts 5 minutes to 4 hours.", 400);
     public static readonly Refusal OpensAtPast = new("gathering.opens-at", "开始时间应在现在到 30 天之内。", "A gathering can start at any time from now to 30 days ahead.", 400);
     public static readonly Refusal HasOpened = new("gathering.has-opened", "已经开始了，不能再改时间。", "It has opened already, so its time can't be changed any more.");
-    public static readonly Refusal NotOpen = new("gathering.not-open", "闪聚还没有开始或已经结束。", "The gathering is not open.");
+    public static readonly Refusal NotOpen = new("gathering.not-open", "会议还没有开始或已经结束。", "The gathering is not open.");
     public static readonly Refusal NotInside = new("gathering.not-inside", "请先进入房间。", "Please enter the room first.");
     public static readonly Refusal ExtendTooLong = new("gathering.extend", "延长后总时长不能超过 4 小时。", "A gathering cannot last longer than 4 hours in all.", 400);
     public static readonly Refusal SlowOutOfRange = new("gathering.slow-mode", "慢速模式为 0 到 60 秒。", "Slow mode is 0 to 60 seconds.", 400);
@@ -136,7 +140,7 @@ public static class Rulebook
     public static readonly Refusal PollForm = new("poll.form", "投票须有标题（最多 100 字）和 2 到 10 个不同的选项（每项最多 60 字），可选项数不能超过选项数。", "A poll needs a title (at most 100 characters) and 2 to 10 different options (at most 60 each), and no more choices than options.", 400);
     public static readonly Refusal PollTooMany = new("poll.too-many", "一次闪聚最多 20 个投票。", "A gathering has at most 20 polls.");
     public static readonly Refusal PollTarget = new("poll.target", "这个投票不存在，或者不能再这样做。", "The poll does not exist, or this can no longer be done with it.", 400);
-    public static readonly Refusal PollQuorum = new("poll.quorum", "有表决权的党员到会不足半数，不能表决。请先提醒缺席的同志。", "Fewer than half of the members with a vote are here, so the vote can't open. Remind the absent members first.");
+    public static readonly Refusal PollVoters = new("poll.voters", "征求意见不形成决议，不能只问有表决权的党员。要作决议，请在党员大会或委员会上表决。", "A poll decides nothing, so it can't be limited to voters. To decide, hold a vote in a members' or committee meeting.", 400);
     public static readonly Refusal PollClosed = new("poll.closed", "投票已经结束。", "The poll is closed.");
     public static readonly Refusal PollVoted = new("poll.voted", "你已经投过票，不能重复投票。", "You have already voted.");
     public static readonly Refusal PollChoice = new("poll.choice", "请按要求选择选项。", "Please choose as many options as the poll asks for.", 400);
@@ -453,7 +457,6 @@ public static class Rulebook
     public static readonly Refusal VirtualVoted = new("virtual.voted", "你已经投过票。", "You have already voted.");
     public static readonly Refusal VirtualCounty = new("virtual.county", "没有这个县（市、区）党委。", "There is no such county committee.", 400);
     public static readonly Refusal VirtualSummon = new("virtual.summon", "这里只有书记可以召集。", "Only the secretary can call a gathering here.", 403);
-    public static readonly Refusal VirtualNoVote = new("virtual.no-vote", "这里只有非正式的意见征询，表决和选举在正式组织关系所在支部进行。", "Only informal polls are possible here. Resolutions and elections take place in each member's own branch.", 400);
     public static readonly Refusal VirtualText = new("virtual.text", "文本和标题须有中英文，版本号须接着现行版本。", "A text needs a title and wording in both languages, and the next version number.", 400);
     public static readonly Refusal RightGuestHere = new("right.guest-here", "你在这里没有表决权，请在正式组织关系所在支部行使。", "You can't vote here. You vote in the branch that holds your formal membership.", 403);
 

@@ -65,26 +65,6 @@ public sealed partial class PollTests(HubServer server) : IClassFixture<HubServe
     }
 
     [Fact]
-    public async Task How_somebody_voted_formally_is_told_only_after_the_close()
-    {
-        var (gathering, officer, member) = await OpenAsync(anonymous: false, "voters");
-        await using var _ = officer;
-        await using var __ = member;
-        Assert.True(IsOk(await member.Hub.Ask("Vote", gathering, "p-1", "b-1", new[] { 1 })));
-        using var desk = await server.SignInAsync(Tenant.Officer);
-
-        foreach (var isClosed in new[] { false, true })
-        {
-            var ballot = (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/ballots")).Expect(HttpStatusCode.OK).Json.GetProperty("ballots")[0];
-            Assert.Equal(Tenant.Member.Id, ballot.GetProperty("member").GetString());
-            Assert.Equal(isClosed, ballot.TryGetProperty("choices", out var _));
-            Assert.Equal(isClosed, (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.csv")).Text.Contains($"{Tenant.Member.Name},", StringComparison.Ordinal)
-                && (await desk.GetAsync($"/api/gatherings/{gathering}/polls/p-1/result.csv")).Text.Split(Tenant.Member.Name)[1].Contains("周五", StringComparison.Ordinal));
-            await officer.Hub.Ask("ClosePoll", gathering, "p-1");
-        }
-    }
-
-    [Fact]
     public async Task Choices_of_an_anonymous_poll_are_in_no_answer_before_its_close()
     {
         var (gathering, officer, member) = await OpenAsync(anonymous: true);

@@ -21,6 +21,7 @@ public static class Rehearsals
         var target = OrganisationScene.Target(path) ?? scene.Lessons.Target(path) ?? scene.Votes.Target(path) ?? path switch
         {
             "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : Grains.Accounts.SessionToken.IdOf(token), StringComparison.Ordinal),
+            "/api/nodes/{id}/meeting-preview" => $"/api/nodes/{Tenant.Branch}/meeting-preview?type=flash",
             "/api/nodes/{id}/counts/names" => $"/api/nodes/{Tenant.Branch}/counts/names?category=full&relation=registered",
             _ when path.StartsWith("/api/censuses/", StringComparison.Ordinal) => path.Replace("{id}", scene.Census, StringComparison.Ordinal),
             "/api/me/month/{figure}" => "/api/me/month/days",
@@ -58,6 +59,8 @@ public static class Rehearsals
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
             "POST /api/me/reading/goal" => """{"minutes":30}""",
             "POST /api/password" => """{"current":"not the one","next":"a long new password"}""",
+            "POST /api/nodes/{id}/stand-ins" or "POST /api/nodes/{id}/centre" => $$"""{"requestId":"{{Moves.Request()}}"}""",
+            "POST /api/gatherings/{id}/on-site" => $$"""{"member":"{{Tenant.Member.Id}}","on":true}""",
             "POST /api/gatherings" => TestGatherings.Body(TestGatherings.NewId()),
             "POST /api/search" => """{"words":"党费"}""",
             "POST /api/consultations" => Questions.Body(Questions.NewId()),

@@ -89,7 +89,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         return filed.Result;
     }
 
-    private static PollForm Poll(string id) => new(id, "表决", ["同意", "不同意"], 1, Anonymous: false, Electorate.Voters);
+    private static PollForm Poll(string id) => new(id, "表决", ["同意", "不同意"], 1, Anonymous: false, Electorate.Members);
 
     /// <param name="row">The row of the matrix that it is set for, so that what the row does not speak of is left out; null sets all.</param>
     public static async Task<Scene> SetAsync(HubServer hub, bool closed = false, bool settled = false, bool founded = false, string? row = null)
@@ -154,7 +154,6 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             id, new AskQuestion(spare, "q-1", "第一问"), new AskQuestion(above, "q-2", "第二问"));
         await hub.SubmitAsync(
             id, new RaiseHand(spare, Order: false), new GiveFloor(officer, ""), new RaiseHand(above, Order: false), new Exit(spare, "d-spare", Lost: false));
-        // A vote opens where half of those who may vote are there.
         var fresh = await hub.ActorAsync(Tenant.MustChange);
         await hub.SubmitAsync(
             id, new Enter(officer, "d-1"), new Enter(fresh, "d-2"), new PreparePoll(officer, Poll(OpenedPoll)), new OpenPoll(officer, OpenedPoll),

@@ -16,6 +16,9 @@ public sealed class HubCaller(string origin) : IDisposable
     /// <summary>The cookie by which the hub knows this browser; null before the first sign-in.</summary>
     public string? Device { get; set; }
 
+    /// <summary>The cookie of a guest. Unlike a browser, this caller sends it to every address.</summary>
+    public string? Guest { get; set; }
+
     public async Task<Reply> SignInAsync(string number, string password)
     {
         var reply = await PostAsync("/api/sign-in", $$"""{"number":"{{number}}","password":"{{password}}","device":"test"}""");
@@ -57,6 +60,11 @@ public sealed class HubCaller(string origin) : IDisposable
             request.Headers.Add("Cookie", string.Join("; ", new[] { Token is null ? null : $"hub-session={Token}", Device is null ? null : $"hub-device={Device}" }.OfType<string>()));
         }
 
+        if (Guest is not null)
+        {
+            request.Headers.Add("Cookie", $"hub-guest={Guest}");
+        }
+
         using var response = await _http.SendAsync(request);
         var reply = new Reply(response.StatusCode, response.Headers, response.Content.Headers, await response.Content.ReadAsByteArrayAsync());
         foreach (var cookie in reply.Headers.TryGetValues("Set-Cookie", out var cookies) ? cookies : [])
@@ -64,6 +72,7 @@ public sealed class HubCaller(string origin) : IDisposable
             var (name, value) = (cookie.Split('=')[0], cookie[(cookie.IndexOf('=', StringComparison.Ordinal) + 1)..].Split(';')[0]);
             _ = name switch
             {
+                "hub-guest" => Guest = value,
                 "hub-device" => Device = value,
                 "hub-session" => Token = value.Length > 0 ? value : null,
                 _ => null,

@@ -12,7 +12,7 @@ namespace Web.Gatherings;
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
 public sealed record SummonRequest(
     string? Id, string? Node, bool Subtree, GatheringType? Type, string? Topic, [Optional] bool Activists, [Optional] int? Minutes, [Optional] long? OpensAt,
-    [Optional] bool Sms, Emergency? Emergency = null, string? Place = null, bool Guests = false, AgendaItem[]? Agenda = null, string? Recorder = null);
+    [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null, AgendaItem[]? Agenda = null, string? Recorder = null);
 
 /// <summary>When a planned gathering opens instead, in Unix milliseconds.</summary>
 public sealed record TimeRequest(long OpensAt);

@@ -28,14 +28,20 @@ public sealed class Throttle(WebSettings settings) : IMiddleware, IDisposable
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
-        if (settings.RequestsPerMinute <= 0 || !context.Request.Path.StartsWithSegments("/api")
+        if (!context.Request.Path.StartsWithSegments("/api")
             || context.GetEndpoint()?.Metadata.GetMetadata<DisableRateLimitingAttribute>() is not null)
         {
             return next(context);
         }
 
-        using var lease = _callers.AttemptAcquire(KeyOf(context));
-        return lease.IsAcquired ? next(context) : Answers.Write(context, Rulebook.TooMany, retryAfter: Second);
+        return Allows(KeyOf(context)) ? next(context) : Answers.Write(context, Rulebook.TooMany, retryAfter: Second);
+    }
+
+    /// <summary>Counts a request of this caller.</summary>
+    public bool Allows(string caller)
+    {
+        using var lease = settings.RequestsPerMinute > 0 ? _callers.AttemptAcquire(caller) : null;
+        return lease?.IsAcquired ?? true;
     }
 
     public void Dispose() => _callers.Dispose();

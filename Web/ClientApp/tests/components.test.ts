@@ -202,7 +202,7 @@ describe('rows of the room', () => {
   it('say which poll has ended', () => {
     const item = { kind: 'pollClosed', seq: 9, at: 0, to: 4 } as const
     const note = mount(NoteRow, { props: { item, poll: '活动时间' }, global: global() })
-    expect(note.text()).toContain('投票结束：活动时间')
+    expect(note.text()).toContain('征求意见结束：活动时间')
   })
   const row = (change: object) =>
     mount(MessageRow, {

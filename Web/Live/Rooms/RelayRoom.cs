@@ -42,6 +42,7 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
     private long _countsHead;
 
     public string Gathering { get; } = gathering;
+    public GatheringCharter? Charter => _charter;
     public string Epoch { get; private set; } = "";
     public long Incarnation { get; private set; }
     /// <summary>Rises whenever what connections hold is void.</summary>
@@ -122,6 +123,15 @@ public sealed partial class RelayRoom(string gathering, TimeProvider time, Displ
         {
             TakeEntries(page);
             TakeEarly();
+        }
+    }
+
+    /// <summary>The room now. A snapshot is shared, and may be a little older.</summary>
+    public RoomState State()
+    {
+        lock (_gate)
+        {
+            return _fold!.ToState();
         }
     }
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import QrCode from './QrCode.vue'
@@ -7,7 +8,7 @@ import QrCode from './QrCode.vue'
 const props = defineProps<{ path: string; what: string; line: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useFormat()
-const address = location.origin + props.path
+const address = computed(() => location.origin + props.path)
 </script>
 
 <template>
@@ -19,6 +20,7 @@ const address = location.origin + props.path
         ><br /><span class="small quiet address">{{ address }}</span>
       </figcaption>
     </figure>
+    <slot />
   </Sheet>
 </template>
 

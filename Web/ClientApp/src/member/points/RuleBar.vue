@@ -24,7 +24,7 @@ const limit = computed(() => {
       <span>{{ say(rule) }}</span>
       <span class="small quiet limit">{{ limit }}</span>
     </p>
-    <p v-if="rule.cap != null" class="line">
+    <p v-if="rule.cap" class="line">
       <Bar :share="rule.today / rule.cap" />
       <span class="small figure">{{ t('points.of', { today: rule.today, cap: rule.cap }) }}</span>
     </p>

@@ -22,16 +22,15 @@ const closed = computed(() => shown.value.filter((it) => it.closed))
 <template>
   <div class="stack pane">
     <RoomVotes v-if="room.holdsVotes.value" :room="room" :only="pinned ? 'ended' : undefined" />
-    <section v-if="open.length" class="stack">
-      <h2>{{ $t('room.deciding') }}</h2>
-      <PollCard v-for="poll in open" :key="poll.s" :room="room" :poll="poll" :main="poll === asked" />
+    <section v-if="shown.length" class="stack">
+      <h2>{{ $t('room.poll.title') }}</h2>
+      <PollCard v-for="poll in [...open, ...closed]" :key="poll.s" :room="room" :poll="poll" :main="poll === asked && !poll.closed" />
     </section>
-    <section v-if="decisions.length || closed.length" class="stack">
+    <section v-if="decisions.length" class="stack">
       <h2>{{ $t('room.decided') }}</h2>
-      <ul v-if="decisions.length" data-testid="room-decisions">
+      <ul data-testid="room-decisions">
         <li v-for="it in decisions" :key="it.s"><Icon name="check" />{{ it.text }}</li>
       </ul>
-      <PollCard v-for="poll in closed" :key="poll.s" :room="room" :poll="poll" />
     </section>
     <section class="stack">
       <h2>{{ $t('room.question.title') }}</h2>

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import Bar from '@/shared/components/Bar.vue'
 import Icon from '@/shared/components/Icon.vue'
 import { LIMITS, type PollForm } from '@/shared/api/wire'
@@ -7,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { share } from '@/shared/live/polls'
 
 /** The tally as bars with their figures; where there is none only the options, and why. */
-const props = defineProps<{
+defineProps<{
   form: PollForm
   counts?: number[] | null
   ballots: number
@@ -16,8 +15,6 @@ const props = defineProps<{
   mine?: number[]
 }>()
 const { t, count } = useFormat()
-/** A formal vote tells how it goes only when it is over. */
-const formal = computed(() => !props.closed && props.form.electorate === 'voters')
 </script>
 
 <template>
@@ -40,14 +37,14 @@ const formal = computed(() => !props.closed && props.form.electorate === 'voters
     </li>
   </ul>
   <p
-    v-if="!counts && (closed || formal || form.anonymous)"
+    v-if="!counts && (closed || form.anonymous)"
     class="tiny quiet"
     :data-testid="closed ? 'poll-untold' : 'poll-sealed'"
   >
     {{
       t(
         !closed
-          ? `room.poll.${form.anonymous ? 'sealed' : 'later'}`
+          ? 'room.poll.sealed'
           : ballots < LIMITS.ballotsLeast
             ? 'room.poll.tooFew'
             : 'room.poll.untold',

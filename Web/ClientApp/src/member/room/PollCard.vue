@@ -46,8 +46,6 @@ const barred = computed(() => {
 })
 const running = computed(() => props.room.isOpen.value && !props.poll.closed && !barred.value)
 const asks = computed(() => running.value && (!voted.value || changing.value))
-/** Only a named opinion poll takes another vote for the first. */
-const revisable = computed(() => !form.value.anonymous && form.value.electorate !== 'voters')
 
 function change() {
   chosen.value = mine.value ?? []
@@ -88,6 +86,7 @@ async function submit() {
       <template v-else>{{ form.title }}</template>
     </h3>
     <component :is="asks ? 'form' : 'div'" v-if="!folded" class="ballot" @submit.prevent="submit">
+<p v-if="folds" class="tiny quiet">{{ t('room.poll.title') }}</p>
       <p v-if="asks && form.anonymous" class="small" data-testid="poll-secret">{{ t('room.poll.secret') }}</p>
       <!-- What is long scrolls; what to know before voting and the button stay in sight. -->
       <div class="matter">
@@ -121,7 +120,7 @@ async function submit() {
         <PollFacts :form="form" :ballots="poll.ballots" :eligible="poll.v ?? 0" :closed="poll.closed">
           <span v-if="voted" role="status" data-testid="poll-voted">{{ t('room.poll.voted') }}</span>
           <button
-            v-if="voted && revisable && running && !changing"
+            v-if="voted && !form.anonymous && running && !changing"
             type="button"
             class="link"
             data-testid="poll-change"

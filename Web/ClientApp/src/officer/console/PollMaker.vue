@@ -11,7 +11,7 @@ import TooLong from '@/shared/components/TooLong.vue'
 /** Makes a poll: kept for later, or put to the room at once. */
 const props = defineProps<{ desk: PollDesk; form?: PollForm; live: boolean }>()
 const emit = defineEmits<{ close: [] }>()
-const ELECTORATES: Electorate[] = ['everyone', 'members', 'voters']
+const ELECTORATES: Electorate[] = ['everyone', 'members']
 const { t } = useFormat()
 const field = useId()
 // One id for the poll being made: sent again after a lost answer it is still one poll.

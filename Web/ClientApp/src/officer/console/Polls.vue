@@ -5,7 +5,6 @@ import { refusalOf } from '@/shared/api/refusal'
 import type { PollForm, PollView, Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
-import { quorate, quorumNeeded } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
 import PollBars from '@/member/room/PollBars.vue'
 import PollFacts from '@/member/room/PollFacts.vue'
@@ -16,8 +15,7 @@ import { usePolls } from './usePolls'
 
 /** Polls: prepare, put to the room, follow, close, export. */
 const props = defineProps<{ room: RoomView; live: boolean; over: boolean }>()
-const { t, count } = useFormat()
-const { counts } = props.room
+const { t } = useFormat()
 const desk = usePolls(props.room)
 const { prepared, polls, refusal } = desk
 const making = ref(false)
@@ -26,12 +24,6 @@ const closing = ref<PollView>()
 const looking = ref<PollView>()
 const failed = ref<Refusal>()
 
-/** How many are missing before the vote can open; none for an opinion poll. */
-function missing(form: PollForm): number {
-  const here = counts.value
-  if (!props.live || !here || form.electorate !== 'voters') return 0
-  return quorate(here.eligibleInside, here.eligible) ? 0 : quorumNeeded(here.eligible) - here.eligibleInside
-}
 async function attempt(method: string, poll: string) {
   failed.value = undefined
   await desk.run(method, poll).catch((error) => (failed.value = refusalOf(error)))
@@ -56,9 +48,6 @@ function make(form?: PollForm) {
       <li v-for="form in over ? [] : prepared" :key="form.id" class="stack" data-testid="poll-prepared">
         <p>
           <b>{{ form.title }}</b> <span class="tag">{{ t('console.polls.prepared') }}</span>
-        </p>
-        <p v-if="missing(form)" class="small quiet" data-testid="poll-waits">
-          {{ t('console.quorumShort', { n: count(missing(form)) }) }}
         </p>
         <div class="row">
           <button
@@ -94,7 +83,7 @@ function make(form?: PollForm) {
           <button type="button" class="link" data-testid="poll-ballots" @click="looking = poll">
             {{
               t(
-                poll.poll.anonymous || (!poll.closed && poll.poll.electorate === 'voters')
+                poll.poll.anonymous
                   ? 'console.polls.voters'
                   : 'console.polls.ballots',
               )

@@ -9,6 +9,7 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import QrButton from '@/member/data/QrButton.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import NewTime from './NewTime.vue'
+import GuestLink from './GuestLink.vue'
 import type { ConsoleView } from './useConsole'
 
 /** What this is and how long it still goes, the screen in the hall, and the end. */
@@ -57,6 +58,7 @@ async function extend() {
       </Countdown>
     </p>
     <div class="does">
+<GuestLink v-if="brief.guests && (state === 'open' || state === 'planned')" :brief="brief" />
       <QrButton
         v-if="state === 'open' || state === 'planned'"
         :path="`/room/${brief.id}`"

@@ -1,9 +1,6 @@
 export default {
   figures: '出勤',
   expected: '应到',
-  quorumMet: '人数够了，可以表决',
-  quorumShort: '还差 {n} 人才能表决',
-  quorumNote: '有表决权的 {n} 人到了 {inside} 人，至少要 {needed} 人',
   split: '按类别',
   order: '进程',
   roster: '座席',
@@ -27,6 +24,9 @@ export default {
     short: '不足 20 分钟，不能计为{duties}。',
     groupStudy: '本次闪聚是集中学习，计入学时。',
   },
+  guestLink: '邀请来宾',
+  guestLine: '扫码或打开链接，填姓名即可进入。只对本次会议有效。',
+  guestRenew: '作废并换一个链接',
   leftRoom: '已离席',
   notEligible: '无表决权',
   withheld: '姓名不公开',
@@ -70,7 +70,7 @@ export default {
   notYet: '{t} 后开始',
   refreshFailed: '图表没有更新',
   polls: {
-    make: '新投票',
+    make: '征求意见',
     title: '投票标题',
     options: '选项',
     option: '选项 {n}',

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { onMounted, onUnmounted, ref, shallowRef } from 'vue'
+import { useRoute } from 'vue-router'
+import { post } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import type { GuestRoom as Room } from '@/shared/api/schema'
+import type { Refusal } from '@/shared/api/wire'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import GuestRoom from './GuestRoom.vue'
+
+/** A meeting for somebody without an account: first their name, then the room. */
+const props = defineProps<{ id: string }>()
+const FOLLOW_MS = 1_000
+const given = String(useRoute().query.code ?? '')
+const code = ref(given)
+const name = ref('')
+const phase = ref<'inside' | 'outside' | 'over'>('inside')
+const room = shallowRef<Room>()
+const trouble = ref<Refusal>()
+let head = 0
+let timer: ReturnType<typeof setTimeout> | undefined
+
+async function follow() {
+  try {
+    const view = await post('/api/guest/{id}/follow', { head }, { id: props.id })
+    head = view.head
+    room.value = view.room ?? room.value
+    trouble.value = undefined
+  } catch (error) {
+    const refusal = refusalOf(error)
+    if (refusal.rule === 'request.not-found') phase.value = 'outside'
+    else if (refusal.rule === 'gathering.not-open') phase.value = 'over'
+    else trouble.value = refusal
+  }
+  clearTimeout(timer)
+  if (phase.value === 'inside') timer = setTimeout(follow, FOLLOW_MS)
+}
+onMounted(follow)
+onUnmounted(() => {
+  phase.value = 'over'
+  clearTimeout(timer)
+})
+
+const { busy, refusal, submit } = useSubmit(async () => {
+  await post('/api/guest/{id}/enter', { name: name.value, code: code.value }, { id: props.id })
+  phase.value = 'inside'
+  await follow()
+})
+/** The hall's code changes while a name is typed, so it can be corrected. A link's code stays out of sight. */
+const typesCode = /^\d*$/.test(given)
+</script>
+
+<template>
+  <form v-if="phase === 'outside'" class="stack door" @submit.prevent="submit">
+    <h1>{{ $t('guest.title') }}</h1>
+    <p class="quiet">{{ $t('guest.line') }}</p>
+    <div class="field">
+      <label for="name">{{ $t('guest.name') }}</label>
+      <input id="name" v-model="name" class="input" required autocomplete="name" data-testid="guest-name" />
+    </div>
+    <div v-if="typesCode" class="field">
+      <label for="code">{{ $t('guest.code') }}</label>
+      <input id="code" v-model.trim="code" class="input" required inputmode="numeric" autocomplete="off" />
+    </div>
+    <RefusalNote :refusal="refusal" />
+    <button class="button primary" :aria-busy="busy" data-testid="guest-enter">{{ $t('guest.enter') }}</button>
+  </form>
+  <StateBlock v-else-if="phase === 'over'" :text="$t('guest.over')" />
+  <GuestRoom v-else-if="room" :id="id" :room="room" :trouble="trouble" @changed="follow" />
+  <StateBlock v-else-if="trouble" :refusal="trouble" />
+  <div v-else class="door"><Loading :rows="4" /></div>
+</template>
+
+<style scoped>
+.door {
+  max-width: 28rem;
+  margin: 0 auto;
+  padding: 40px 16px;
+}
+</style>

@@ -1,0 +1,10 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  {
+    path: '/guest/:id',
+    component: () => import('./Guest.vue'),
+    props: true,
+    meta: { open: true, bare: true, full: true, words: ['agenda'] },
+  },
+] satisfies RouteRecordRaw[]

@@ -1,0 +1,13 @@
+import type zh from './words.zh'
+
+const words: typeof zh = {
+  title: 'Join as a guest',
+  line: 'Guests can speak and ask questions. Your name is shown in the room and goes into the minutes.',
+  name: 'Your name',
+  code: "The code on the hall's screen",
+  enter: 'Take your seat',
+  over: 'The meeting is over. Thank you for coming.',
+  attachment: "(A picture or recording, which guests can't open)",
+}
+
+export default words
