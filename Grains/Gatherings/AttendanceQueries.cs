@@ -102,19 +102,21 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
     public async Task<Timeline?> Timeline(string gathering, CancellationToken cancellation = default)
     {
         if (await database.First<SpanRow>($"""
-            select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive from gathering where id = {gathering}
+            select coalesce(opened_at, opens_at) as opened, closed_at as closed, alive_at as alive, proceedings from gathering where id = {gathering}
             """, cancellation) is not { } span)
         {
             return null;
         }
 
+        string[] observers = [.. Proceedings.Parse(span.Proceedings).Observers.Select(static it => it.Member)];
         // Marks are the union over devices, so ins and outs of a member alternate and their difference is who is inside.
         var moves = (await database.Query<MinuteRow>($"""
             select e.at / 60000 as minute, cast(sum(e.said) as bigint) as messages, cast(sum(e.came) as bigint) as joined, cast(sum(e.went) as bigint) as gone
             from (
                 select at, 1 as said, 0 as came, 0 as went from message where gathering = {gathering} and kind = 'Message'
                 union all
-                select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end from attendance_mark where gathering = {gathering}) e
+                select at, 0, case when inside = 1 then 1 else 0 end, case when inside = 1 then 0 else 1 end
+                from attendance_mark where gathering = {gathering} and not (member in {observers})) e
             group by e.at / 60000
             """, cancellation)).ToDictionary(static row => row.Minute);
         var first = span.Opened / Minute;
@@ -163,7 +165,7 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
     private sealed record OwnMark(string Gathering, string Member, bool Inside, DateTimeOffset At);
 
     [method: ExplicitConstructor]
-    private sealed record SpanRow(long Opened, long? Closed, long Alive);
+    private sealed record SpanRow(long Opened, long? Closed, long Alive, string? Proceedings);
 
     [method: ExplicitConstructor]
     private sealed record MinuteRow(long Minute, int Messages, int Joined, int Gone);
