@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { RefusedError, isTransient, refusalOf, sentence, UNREACHABLE } from '@/shared/api/refusal'
 import { deviceName } from '@/shared/api/session'
-import { codePoints, digitsOf, quorate, quorumNeeded, spaced } from '@/shared/format/number'
+import { codePoints, digitsOf, spaced } from '@/shared/format/number'
 import { clockOf, countdown, dateOf, fromField, toField, wholeMinutes } from '@/shared/format/time'
 import { gatheringId, randomId } from '@/shared/live/ids'
 import { faultOf, fit } from '@/member/room/picture'
@@ -12,13 +12,6 @@ describe('numbers', () => {
     expect(spaced('1101082012060001234')).toBe('110108 201206 000123 4')
     expect(spaced('1101082')).toBe('110108 2')
     expect(spaced('')).toBe('')
-  })
-  it('needs half of those entitled to vote', () => {
-    expect(quorumNeeded(59)).toBe(30)
-    expect(quorate(30, 59)).toBe(true)
-    expect(quorate(29, 59)).toBe(false)
-    expect(quorate(30, 60)).toBe(true)
-    expect(quorate(0, 0)).toBe(false)
   })
   it('counts code points, not UTF-16 units', () => expect(codePoints('好👍')).toBe(2))
 })

@@ -18,7 +18,11 @@ const NODE = { id: 'n', name: '远山', members: 46, subtreeMembers: 46 }
 const KINDS = [
   { type: 'flash', agenda: [], hasScope: true },
   { type: 'branchMeeting', agenda: [{ title: '到会情况' }, { title: '表决' }], votes: true },
-  { type: 'branchCommittee', agenda: [], refusal: { rule: 'kind.small-committee', zh: '委员不足 3 人', en: '' } },
+  {
+    type: 'branchCommittee',
+    agenda: [],
+    refusal: { rule: 'kind.small-committee', zh: '委员不足 3 人', en: '' },
+  },
 ]
 
 function answer(path: string, node: typeof NODE) {
@@ -81,7 +85,10 @@ it('lets the kind decide the scope, the agenda and what a vote needs, and says w
   await it.find('[data-testid=summon-kind-branchMeeting]').setValue(true)
   await flushPromises()
   expect(it.findAll('[name=scope]')).toEqual([])
-  expect(it.findAll<HTMLInputElement>('[data-testid=agenda-title]').map((it) => it.element.value)).toEqual(['到会情况', '表决'])
+  expect(it.findAll<HTMLInputElement>('[data-testid=agenda-title]').map((it) => it.element.value)).toEqual([
+    '到会情况',
+    '表决',
+  ])
   expect(it.find('[data-testid=summon-expected]').text()).toContain('王富')
   expect(it.find('[data-testid=summon-gate]').text()).toBe('表决需 7 人到会、7 票赞成')
   expect(it.find('[data-testid=summon-not-offered]').text()).toContain('委员不足 3 人')

@@ -20,7 +20,9 @@ const open = ref(false)
     <div v-if="proceedings.agenda.length" class="spread">
       <p role="status" data-testid="agenda-current">
         <template v-if="item">
-          <span class="small quiet">{{ $t('agenda.current', { n: proceedings.current, of: proceedings.agenda.length }) }}</span>
+          <span class="small quiet">{{
+            $t('agenda.current', { n: proceedings.current, of: proceedings.agenda.length })
+          }}</span>
           <b>{{ item.title }}</b>
         </template>
         <b v-else-if="isOpen">{{ $t('agenda.rollCall') }}</b>

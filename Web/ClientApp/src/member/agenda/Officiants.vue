@@ -8,6 +8,8 @@ defineProps<{ proceedings: Proceedings; summoner: string }>()
 <template>
   <p class="small quiet" data-testid="agenda-chair">
     {{ $t('agenda.chair', { name: proceedings.chair?.name ?? summoner }) }}
-    <template v-if="proceedings.recorder">· {{ $t('agenda.recorder', { name: proceedings.recorder.name }) }}</template>
+    <template v-if="proceedings.recorder"
+      >· {{ $t('agenda.recorder', { name: proceedings.recorder.name }) }}</template
+    >
   </p>
 </template>

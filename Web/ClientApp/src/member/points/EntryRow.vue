@@ -18,7 +18,7 @@ const { t, say, dayClock } = useFormat()
       </p>
       <p class="small quiet">
         {{ dayClock(entry.at) }}
-<template v-if="entry.kind"> · {{ t(`terms.type.${entry.kind}`) }}</template>
+        <template v-if="entry.kind"> · {{ t(`terms.type.${entry.kind}`) }}</template>
         <template v-if="entry.points === 0"> · {{ t('points.capped') }}</template>
       </p>
       <RouterLink v-if="place" class="link small" :to="talkPath(place)">{{

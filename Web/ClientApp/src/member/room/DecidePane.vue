@@ -24,7 +24,13 @@ const closed = computed(() => shown.value.filter((it) => it.closed))
     <RoomVotes v-if="room.holdsVotes.value" :room="room" :only="pinned ? 'ended' : undefined" />
     <section v-if="shown.length" class="stack">
       <h2>{{ $t('room.poll.title') }}</h2>
-      <PollCard v-for="poll in [...open, ...closed]" :key="poll.s" :room="room" :poll="poll" :main="poll === asked && !poll.closed" />
+      <PollCard
+        v-for="poll in [...open, ...closed]"
+        :key="poll.s"
+        :room="room"
+        :poll="poll"
+        :main="poll === asked && !poll.closed"
+      />
     </section>
     <section v-if="decisions.length" class="stack">
       <h2>{{ $t('room.decided') }}</h2>

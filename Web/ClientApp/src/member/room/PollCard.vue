@@ -86,7 +86,7 @@ async function submit() {
       <template v-else>{{ form.title }}</template>
     </h3>
     <component :is="asks ? 'form' : 'div'" v-if="!folded" class="ballot" @submit.prevent="submit">
-<p v-if="folds" class="tiny quiet">{{ t('room.poll.title') }}</p>
+      <p v-if="folds" class="tiny quiet">{{ t('room.poll.title') }}</p>
       <p v-if="asks && form.anonymous" class="small" data-testid="poll-secret">{{ t('room.poll.secret') }}</p>
       <!-- What is long scrolls; what to know before voting and the button stay in sight. -->
       <div class="matter">

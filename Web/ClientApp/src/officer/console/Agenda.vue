@@ -26,7 +26,10 @@ const missing = computed(() => {
 
 async function go(step: number) {
   const item = proceedings.value.current + step
-  refusal.value = await post('/api/gatherings/{id}/current-item', { item }, { id }).then(() => undefined, refusalOf)
+  refusal.value = await post('/api/gatherings/{id}/current-item', { item }, { id }).then(
+    () => undefined,
+    refusalOf,
+  )
 }
 
 async function save() {
@@ -40,11 +43,18 @@ async function save() {
   <section class="card stack" data-testid="console-agenda">
     <div class="row">
       <h2>{{ $t('agenda.title') }}</h2>
-      <button type="button" class="button bare slim" data-testid="agenda-edit" @click="editing = proceedings.agenda">
+      <button
+        type="button"
+        class="button bare slim"
+        data-testid="agenda-edit"
+        @click="editing = proceedings.agenda"
+      >
         {{ $t('agenda.edit') }}
       </button>
       <template v-if="live && chairs">
-        <button v-if="proceedings.current > 1" type="button" class="button bare slim" @click="go(-1)">{{ $t('agenda.back') }}</button>
+        <button v-if="proceedings.current > 1" type="button" class="button bare slim" @click="go(-1)">
+          {{ $t('agenda.back') }}
+        </button>
         <button
           v-if="proceedings.current < proceedings.agenda.length"
           type="button"
@@ -61,7 +71,14 @@ async function save() {
     <Gists v-if="proceedings.agenda.length" :gathering="id" :proceedings="proceedings" />
     <Observers :people="proceedings.observers" />
     <Chair :view="view" />
-    <FormSheet v-if="editing" :title="$t('agenda.title')" :confirm="$t('act.save')" testid="agenda-save" :run="save" @close="editing = undefined">
+    <FormSheet
+      v-if="editing"
+      :title="$t('agenda.title')"
+      :confirm="$t('act.save')"
+      testid="agenda-save"
+      :run="save"
+      @close="editing = undefined"
+    >
       <AgendaEditor v-model="editing" :fixed="live ? proceedings.agenda.length : 0" />
     </FormSheet>
   </section>

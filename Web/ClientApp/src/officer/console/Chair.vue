@@ -13,16 +13,33 @@ const props = defineProps<{ view: ConsoleView }>()
 const { id, brief, proceedings, chairing, chairs, room, load } = props.view
 const choosing = ref(false)
 const standsBy = computed(() => chairing.value?.chairs.some((it) => it.member === room.me))
-const { busy, refusal, submit: takeOver } = useSubmit(() => post('/api/gatherings/{id}/chair', {}, { id }).then(load))
+const {
+  busy,
+  refusal,
+  submit: takeOver,
+} = useSubmit(() => post('/api/gatherings/{id}/chair', {}, { id }).then(load))
 </script>
 
 <template>
   <div class="spread">
     <Officiants :proceedings="proceedings" :summoner="brief?.summoner ?? ''" />
-    <button v-if="chairs" type="button" class="button bare slim" data-testid="chair-roles" @click="choosing = true">
+    <button
+      v-if="chairs"
+      type="button"
+      class="button bare slim"
+      data-testid="chair-roles"
+      @click="choosing = true"
+    >
       {{ $t('console.roles.assign') }}
     </button>
-    <button v-else-if="standsBy" type="button" class="button slim" :aria-busy="busy" data-testid="chair-take" @click="takeOver">
+    <button
+      v-else-if="standsBy"
+      type="button"
+      class="button slim"
+      :aria-busy="busy"
+      data-testid="chair-take"
+      @click="takeOver"
+    >
       {{ $t('console.roles.takeOver') }}
     </button>
   </div>

@@ -12,15 +12,27 @@ const QrSheet = defineAsyncComponent(() => import('@/member/data/QrSheet.vue'))
 const code = ref('')
 const { busy, refusal, submit } = useSubmit(async () => {
   await useWords(['data'])
-  code.value = (await post('/api/gatherings/{id}/guest-link', { renew: !!code.value }, { id: props.brief.id })).code
+  code.value = (
+    await post('/api/gatherings/{id}/guest-link', { renew: !!code.value }, { id: props.brief.id })
+  ).code
 })
 </script>
 
 <template>
-  <button type="button" class="button slim" :aria-busy="busy" data-testid="guest-link" @click="submit">{{ $t('console.guestLink') }}</button>
-  <QrSheet v-if="code" :path="`/guest/${brief.id}?code=${code}`" :what="brief.topic" :line="$t('console.guestLine')" @close="code = ''">
+  <button type="button" class="button slim" :aria-busy="busy" data-testid="guest-link" @click="submit">
+    {{ $t('console.guestLink') }}
+  </button>
+  <QrSheet
+    v-if="code"
+    :path="`/guest/${brief.id}?code=${code}`"
+    :what="brief.topic"
+    :line="$t('console.guestLine')"
+    @close="code = ''"
+  >
     <RefusalNote :refusal="refusal" />
-    <button type="button" class="button wide" :aria-busy="busy" @click="submit">{{ $t('console.guestRenew') }}</button>
+    <button type="button" class="button wide" :aria-busy="busy" @click="submit">
+      {{ $t('console.guestRenew') }}
+    </button>
   </QrSheet>
   <RefusalNote v-else :refusal="refusal" />
 </template>

@@ -39,7 +39,7 @@ const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedin
       <section v-if="counts" class="card stack">
         <h2>{{ t('console.figures') }}</h2>
         <Figures :counts="counts" />
-<Proof v-if="chairing?.proof" :proof="chairing.proof" />
+        <Proof v-if="chairing?.proof" :proof="chairing.proof" />
         <div class="row">
           <a class="button slim" :href="exportPath(id, 'csv')" download data-testid="export-csv">{{
             t('console.exportCsv')

@@ -37,7 +37,14 @@ async function save() {
 </script>
 
 <template>
-  <FormSheet :title="$t('console.roles.title')" :confirm="$t('act.save')" testid="roles-save" :fault="refusal" :run="save" @close="emit('close')">
+  <FormSheet
+    :title="$t('console.roles.title')"
+    :confirm="$t('act.save')"
+    testid="roles-save"
+    :fault="refusal"
+    :run="save"
+    @close="emit('close')"
+  >
     <div v-if="chairing && chairing.chairs.length > 1" class="field">
       <label for="chair">{{ $t('console.roles.chair') }}</label>
       <select id="chair" v-model="chair" class="input">

@@ -75,7 +75,7 @@ function about(it: RosterLine): string {
       />
     </div>
     <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load()" />
-<RefusalNote :refusal="failed" />
+    <RefusalNote :refusal="failed" />
     <p v-if="!shown.length && !busy && !refusal" class="small quiet">{{ t('console.noLines') }}</p>
     <ul>
       <li

@@ -58,7 +58,7 @@ async function extend() {
       </Countdown>
     </p>
     <div class="does">
-<GuestLink v-if="brief.guests && (state === 'open' || state === 'planned')" :brief="brief" />
+      <GuestLink v-if="brief.guests && (state === 'open' || state === 'planned')" :brief="brief" />
       <QrButton
         v-if="state === 'open' || state === 'planned'"
         :path="`/room/${brief.id}`"

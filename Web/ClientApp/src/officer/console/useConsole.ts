@@ -78,7 +78,9 @@ export function useConsole(id: string) {
   const proceedings = computed(() => (!room.brief.value && planned.value) || room.proceedings.value)
   /** Whether I lead the meeting now. Only kinds that vote have a single chair. */
   const chairs = computed(
-    () => !!chairing.value && (!chairing.value.chairs.length || (proceedings.value.chair ?? chairing.value.chair).member === room.me),
+    () =>
+      !!chairing.value &&
+      (!chairing.value.chairs.length || (proceedings.value.chair ?? chairing.value.chair).member === room.me),
   )
   const closesAt = computed(() => room.brief.value?.closesAt ?? brief.value?.closesAt ?? 0)
   const timer = setInterval(() => state.value === 'open' && void refreshCharts(), CHARTS_MS)

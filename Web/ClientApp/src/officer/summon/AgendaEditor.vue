@@ -74,14 +74,21 @@ function addStudy(select: HTMLSelectElement) {
           >
             <Icon name="up" />
           </button>
-          <button type="button" class="icon" :aria-label="t('agenda.remove', { n: index + 1 })" @click="splice(index, 1)">
+          <button
+            type="button"
+            class="icon"
+            :aria-label="t('agenda.remove', { n: index + 1 })"
+            @click="splice(index, 1)"
+          >
             <Icon name="close" />
           </button>
         </template>
       </li>
     </ol>
     <div v-if="free > 0" class="row">
-      <button type="button" class="button slim" data-testid="agenda-add" @click="add({ title: '' })">{{ t('agenda.add') }}</button>
+      <button type="button" class="button slim" data-testid="agenda-add" @click="add({ title: '' })">
+        {{ t('agenda.add') }}
+      </button>
       <button v-if="steps && free >= steps.length" type="button" class="button slim" @click="addTopic(steps)">
         {{ t('agenda.addTopic') }}
       </button>

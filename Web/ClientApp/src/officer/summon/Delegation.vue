@@ -18,9 +18,21 @@ async function save(work: Promise<unknown>) {
 }
 
 const name = ({ member, named }: StandIn) =>
-  save(post('/api/nodes/{id}/stand-ins', { requestId: `r-${randomId()}`, member, named: !named }, { id: props.node }))
+  save(
+    post(
+      '/api/nodes/{id}/stand-ins',
+      { requestId: `r-${randomId()}`, member, named: !named },
+      { id: props.node },
+    ),
+  )
 const nameCentre = (unit: string) =>
-  save(post('/api/nodes/{id}/centre', { requestId: `r-${randomId()}`, unit: unit || undefined }, { id: props.node }))
+  save(
+    post(
+      '/api/nodes/{id}/centre',
+      { requestId: `r-${randomId()}`, unit: unit || undefined },
+      { id: props.node },
+    ),
+  )
 </script>
 
 <template>
@@ -43,7 +55,12 @@ const nameCentre = (unit: string) =>
   </div>
   <div v-if="centre" class="field">
     <label for="centre">{{ $t('summon.centre') }}</label>
-    <select id="centre" class="input" :value="centre.unit ?? ''" @change="nameCentre(($event.target as HTMLSelectElement).value)">
+    <select
+      id="centre"
+      class="input"
+      :value="centre.unit ?? ''"
+      @change="nameCentre(($event.target as HTMLSelectElement).value)"
+    >
       <option value="">{{ $t('summon.unnamed') }}</option>
       <option v-for="it in centre.units" :key="it.id" :value="it.id">{{ it.name }}</option>
     </select>

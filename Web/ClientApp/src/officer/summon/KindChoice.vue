@@ -17,7 +17,13 @@ const refused = computed(() => props.kinds.filter((it) => it.refusal))
     <legend class="legend">{{ t('summon.type') }}</legend>
     <div class="choices">
       <label v-for="it in offered" :key="it.type" class="choice">
-        <input v-model="type" type="radio" name="type" :value="it.type" :data-testid="`summon-kind-${it.type}`" />
+        <input
+          v-model="type"
+          type="radio"
+          name="type"
+          :value="it.type"
+          :data-testid="`summon-kind-${it.type}`"
+        />
         <span>{{ term('type', it.type) }}</span>
       </label>
     </div>

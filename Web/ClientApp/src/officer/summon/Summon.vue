@@ -77,7 +77,9 @@ const { offer, kind, preview } = offered
 const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal)
 const people = computed(() => preview.value?.invited ?? members.value)
 /** People are called by their post, so their units say more than the organisation does. */
-const ofPosts = computed(() => ['branchCommittee', 'partyCommittee', 'democraticLife', 'secretaries'].includes(type.value))
+const ofPosts = computed(() =>
+  ['branchCommittee', 'partyCommittee', 'democraticLife', 'secretaries'].includes(type.value),
+)
 const called = computed(() => {
   const scope = members.value > (node.value?.members ?? 0) ? 'withBelow' : 'onlyHere'
   return t(`summon.${kind.value?.hasScope ? scope : 'byKind'}`, { name: node.value?.name ?? '' })
@@ -96,7 +98,9 @@ onMounted(() =>
     .then((week) => (material.value = week.items.filter((it) => it.title)))
     .catch(() => undefined),
 )
-const groupStudy = computed(() => type.value === 'flash' && nodeId.value.startsWith('b-') && agenda.value.some((it) => it.study))
+const groupStudy = computed(
+  () => type.value === 'flash' && nodeId.value.startsWith('b-') && agenda.value.some((it) => it.study),
+)
 const past = computed(() => planned.value && !(fromField(opensAt.value) > serverNow()))
 
 const said = computed(() => topic.value.trim() || term('type', type.value))
@@ -171,10 +175,15 @@ function submit() {
         <Loading v-else :rows="6" />
       </template>
       <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
-<Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
+      <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
       <form v-else class="stack" @submit.prevent="submit">
-<KindChoice v-if="offer" v-model="type" :kinds="offer.kinds" />
-<StateBlock v-if="offered.refusal.value" :refusal="offered.refusal.value" retry @retry="offered.load()" />
+        <KindChoice v-if="offer" v-model="type" :kinds="offer.kinds" />
+        <StateBlock
+          v-if="offered.refusal.value"
+          :refusal="offered.refusal.value"
+          retry
+          @retry="offered.load()"
+        />
         <div class="field">
           <label for="node">{{ t('summon.node') }}</label>
           <select id="node" v-model="nodeId" class="input" data-testid="summon-node">
@@ -194,7 +203,7 @@ function submit() {
             </label>
           </div>
         </fieldset>
-<Expected v-if="preview && !beside" :preview="preview" :with-units="ofPosts" />
+        <Expected v-if="preview && !beside" :preview="preview" :with-units="ofPosts" />
         <div class="field">
           <label for="topic">{{ t('summon.topic') }}</label>
           <input
@@ -207,24 +216,34 @@ function submit() {
           />
           <TooLong :text="topic" :most="LIMITS.topic" />
         </div>
-<fieldset>
-<legend class="legend">{{ t('agenda.title') }}</legend>
-<AgendaEditor v-model="agenda" :steps="ofPosts && kind?.votes ? kind.agenda : undefined" :material="material" />
-<p v-if="groupStudy" class="tiny quiet">{{ t('summon.groupStudy') }}</p>
-</fieldset>
-<div v-if="agenda.length && preview?.names.length" class="field">
-<label for="recorder">{{ t('summon.recorder') }}</label>
-<select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
-<option value="">{{ t('summon.unnamed') }}</option>
-<option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
-</select>
-</div>
-<Delegation v-if="offer" :node="offer.id" :stand-ins="kind?.votes ? offer.standIns : undefined" :centre="offer.centre" @changed="offered.load()" />
-<div class="field">
-<label for="place">{{ t('summon.place') }}</label>
-<input id="place" v-model="place" class="input" data-testid="summon-place" />
-<TooLong :text="place" :most="LIMITS.topic" />
-</div>
+        <fieldset>
+          <legend class="legend">{{ t('agenda.title') }}</legend>
+          <AgendaEditor
+            v-model="agenda"
+            :steps="ofPosts && kind?.votes ? kind.agenda : undefined"
+            :material="material"
+          />
+          <p v-if="groupStudy" class="tiny quiet">{{ t('summon.groupStudy') }}</p>
+        </fieldset>
+        <div v-if="agenda.length && preview?.names.length" class="field">
+          <label for="recorder">{{ t('summon.recorder') }}</label>
+          <select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
+            <option value="">{{ t('summon.unnamed') }}</option>
+            <option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
+          </select>
+        </div>
+        <Delegation
+          v-if="offer"
+          :node="offer.id"
+          :stand-ins="kind?.votes ? offer.standIns : undefined"
+          :centre="offer.centre"
+          @changed="offered.load()"
+        />
+        <div class="field">
+          <label for="place">{{ t('summon.place') }}</label>
+          <input id="place" v-model="place" class="input" data-testid="summon-place" />
+          <TooLong :text="place" :most="LIMITS.topic" />
+        </div>
         <fieldset>
           <legend class="legend">{{ t('summon.minutes') }}</legend>
           <div class="choices">
@@ -255,8 +274,12 @@ function submit() {
             data-testid="summon-opens-at"
           />
         </div>
-        <label v-if="kind?.takesGuests" class="row check"><input v-model="guests" type="checkbox" data-testid="summon-guests" />{{ t('summon.openToGuests') }}</label>
-<label v-if="kind?.takesActivists" class="row check"
+        <label v-if="kind?.takesGuests" class="row check"
+          ><input v-model="guests" type="checkbox" data-testid="summon-guests" />{{
+            t('summon.openToGuests')
+          }}</label
+        >
+        <label v-if="kind?.takesActivists" class="row check"
           ><input v-model="activists" type="checkbox" />{{ t('summon.activists') }}</label
         >
         <label v-if="canText" class="row check"
@@ -280,10 +303,10 @@ function submit() {
       </form>
     </div>
     <aside v-if="node" class="stack">
-<template v-if="preview && beside">
-<h2>{{ t('summon.called') }}</h2>
-<Expected :preview="preview" :with-units="ofPosts" />
-</template>
+      <template v-if="preview && beside">
+        <h2>{{ t('summon.called') }}</h2>
+        <Expected :preview="preview" :with-units="ofPosts" />
+      </template>
       <h2>{{ t('summon.read') }}</h2>
       <div class="card main" data-testid="summon-preview">
         <p class="running small">{{ t('now.summoned', { who: node.name }) }}</p>

@@ -5,7 +5,12 @@ import type { MeetingOffer, MeetingPreview } from '@/shared/api/schema'
 import type { GatheringType, Refusal } from '@/shared/api/wire'
 
 /** What an organisation can hold, and who the chosen kind would call. The last answers stay on screen while new ones load. */
-export function useOffer(node: Ref<string>, type: Ref<GatheringType>, subtree: Ref<boolean>, activists: Ref<boolean>) {
+export function useOffer(
+  node: Ref<string>,
+  type: Ref<GatheringType>,
+  subtree: Ref<boolean>,
+  activists: Ref<boolean>,
+) {
   const offer = shallowRef<MeetingOffer & { id: string }>()
   const preview = shallowRef<MeetingPreview>()
   const refusal = shallowRef<Refusal>()

@@ -66,7 +66,9 @@ const typesCode = /^\d*$/.test(given)
       <input id="code" v-model.trim="code" class="input" required inputmode="numeric" autocomplete="off" />
     </div>
     <RefusalNote :refusal="refusal" />
-    <button class="button primary" :aria-busy="busy" data-testid="guest-enter">{{ $t('guest.enter') }}</button>
+    <button class="button primary" :aria-busy="busy" data-testid="guest-enter">
+      {{ $t('guest.enter') }}
+    </button>
   </form>
   <StateBlock v-else-if="phase === 'over'" :text="$t('guest.over')" />
   <GuestRoom v-else-if="room" :id="id" :room="room" :trouble="trouble" @changed="follow" />

@@ -47,7 +47,9 @@ const hand = useSubmit(async () => {
       <h1>{{ room.topic }}</h1>
       <p class="small quiet">{{ room.organisation }} · {{ term('type', room.type) }}</p>
       <b v-if="room.item" role="status">{{ room.item }}</b>
-      <p v-if="room.speaker" class="small" role="status">{{ t('room.floor.speaking', { name: room.speaker }) }}</p>
+      <p v-if="room.speaker" class="small" role="status">
+        {{ t('room.floor.speaking', { name: room.speaker }) }}
+      </p>
       <Observers :people="room.observers.map((name) => ({ name }))" />
     </header>
     <div ref="log" class="log" role="log" tabindex="0" :aria-label="t('room.log')">
@@ -63,17 +65,40 @@ const hand = useSubmit(async () => {
     </div>
     <form class="stack" @submit.prevent="say.submit" @input="say.renew">
       <RefusalNote :refusal="trouble ?? say.refusal.value ?? hand.refusal.value" />
-      <p v-if="room.whyMuted" class="quiet">{{ t('room.mayNot') }} · {{ t('room.whyMuted', { reason: room.whyMuted }) }}</p>
+      <p v-if="room.whyMuted" class="quiet">
+        {{ t('room.mayNot') }} · {{ t('room.whyMuted', { reason: room.whyMuted }) }}
+      </p>
       <template v-else>
         <template v-if="room.rules">
           <p class="small rules" tabindex="0">{{ t('room.note.postingRules', { text: room.rules.text }) }}</p>
-          <label class="choice"><input type="checkbox" required /><span>{{ t('room.rules.accept') }}</span></label>
+          <label class="choice"
+            ><input type="checkbox" required /><span>{{ t('room.rules.accept') }}</span></label
+          >
         </template>
-        <textarea v-model="text" class="input" rows="2" required :placeholder="t('room.placeholder')" :aria-label="t('room.placeholder')" data-testid="guest-text" />
+        <textarea
+          v-model="text"
+          class="input"
+          rows="2"
+          required
+          :placeholder="t('room.placeholder')"
+          :aria-label="t('room.placeholder')"
+          data-testid="guest-text"
+        />
         <div class="row">
-          <button type="button" class="button soft" @click="hand.submit">{{ t(room.handUp ? 'room.floor.lowerHand' : 'room.floor.hand') }}</button>
-          <button class="button" data-testid="guest-ask" @click="question = true">{{ t('room.question.send') }}</button>
-          <button class="button primary" :aria-busy="say.busy.value" data-testid="guest-send" @click="question = false">{{ t('room.send') }}</button>
+          <button type="button" class="button soft" @click="hand.submit">
+            {{ t(room.handUp ? 'room.floor.lowerHand' : 'room.floor.hand') }}
+          </button>
+          <button class="button" data-testid="guest-ask" @click="question = true">
+            {{ t('room.question.send') }}
+          </button>
+          <button
+            class="button primary"
+            :aria-busy="say.busy.value"
+            data-testid="guest-send"
+            @click="question = false"
+          >
+            {{ t('room.send') }}
+          </button>
         </div>
       </template>
     </form>

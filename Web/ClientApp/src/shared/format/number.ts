@@ -17,9 +17,5 @@ export function spaced(digits: string): string {
   return parts.join(' ')
 }
 
-/** Half of those entitled to vote suffices (`2·present ≥ eligible`). */
-export const quorumNeeded = (eligible: number) => Math.ceil(eligible / 2)
-export const quorate = (present: number, eligible: number) => eligible > 0 && 2 * present >= eligible
-
 /** Code points, as the hub counts them. */
 export const codePoints = (text: string) => [...text.normalize('NFC')].length

@@ -7,7 +7,15 @@ import { useLive } from './live'
 import { useSession } from './session'
 
 /** Offices that answer members' questions. */
-const DESK = new Set(['secretary', 'deputy', 'organisation', 'publicity', 'discipline', 'committeeMember', 'groupLeader'])
+const DESK = new Set([
+  'secretary',
+  'deputy',
+  'organisation',
+  'publicity',
+  'discipline',
+  'committeeMember',
+  'groupLeader',
+])
 
 export const mayAnswer = (role: string) => DESK.has(role)
 
