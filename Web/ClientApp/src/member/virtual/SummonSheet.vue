@@ -10,15 +10,17 @@ import { gatheringId } from '@/shared/live/ids'
 import { useNowStore } from '@/shared/stores/now'
 import TooLong from '@/shared/components/TooLong.vue'
 
-/** A flash gathering by any member: opens at once, and who summons keeps order in it. */
+/** A gathering called by any member: opens at once, and who summons keeps order in it. */
 const props = defineProps<{ view: VirtualView }>()
 const emit = defineEmits<{ close: [] }>()
 const LENGTHS = [15, 30, 60]
-const { t, count } = useFormat()
+const TYPES = ['flash', 'lesson', 'themeDay'] as const
+const { t, term, count } = useFormat()
 const router = useRouter()
 const now = useNowStore()
 const id = gatheringId()
 const topic = ref(props.view.topic)
+const type = ref<(typeof TYPES)[number]>('flash')
 const minutes = ref(30)
 
 async function submit() {
@@ -26,7 +28,7 @@ async function submit() {
     id,
     node: props.view.id,
     subtree: false,
-    type: 'flash',
+    type: type.value,
     topic: topic.value.trim(),
     minutes: minutes.value,
   })
@@ -43,6 +45,12 @@ async function submit() {
     :run="submit"
     @close="emit('close')"
   >
+    <div class="choices">
+      <label v-for="it in TYPES" :key="it" class="choice">
+        <input v-model="type" type="radio" name="type" :value="it" />
+        <span>{{ term('type', it) }}</span>
+      </label>
+    </div>
     <label class="field">
       <span>{{ t('virtual.summonTopic') }}</span>
       <input v-model="topic" class="input" required data-testid="virtual-summon-topic" />
