@@ -276,7 +276,7 @@ public sealed class PollTests(HubFixture hub) : IClassFixture<HubFixture>
         PollForm[] bad =
         [
             Form with { Title = " " }, Form with { Title = new string('长', 101) }, Form with { Options = ["一"] }, Form with { Options = ["一", "一 "] },
-            Form with { Options = [.. Enumerable.Range(0, 11).Select(n => $"{n}")] }, Form with { Most = 4 }, Form with { Most = 0 }, Form with { Id = "有 空" },
+            Form with { Options = [.. Enumerable.Range(0, 21).Select(n => $"{n}")] }, Form with { Most = 4 }, Form with { Most = 0 }, Form with { Id = "有 空" },
         ];
         foreach (var form in bad)
         {

@@ -16,13 +16,14 @@ public static class RoomLimits
     public const int ReplyDepth = 4;
     /// <summary>UTF-16 units that a reply carries of what it answers, and that the minutes quote of a post.</summary>
     public const int QuoteLength = 120;
-    /// <summary>Seconds of a recording.</summary>
+    /// <summary>Seconds of a voice message.</summary>
     public const int ClipSeconds = 60;
+    public const int VideoSeconds = 300;
     public const int RosterPage = 200;
     /// <summary>Polls of one gathering, prepared ones included.</summary>
-    public const int PollsMost = 20;
+    public const int PollsMost = 50;
     public const int PollTitleCodePoints = 100;
-    public const int PollOptionsMost = 10;
+    public const int PollOptionsMost = 20;
     public const int PollOptionCodePoints = 60;
     /// <summary>Ballots below which an anonymous poll tells no result; also by how many members two polls under one title must differ, if at all.</summary>
     public const int BallotsLeast = 5;

@@ -137,8 +137,8 @@ public static class Rulebook
     public static readonly Refusal DecisionEmpty = new("decision.text", "请填写决定内容，最多 500 个字。", "A decision needs text, at most 500 characters.", 400);
 
     // Polls
-    public static readonly Refusal PollForm = new("poll.form", "投票须有标题（最多 100 字）和 2 到 10 个不同的选项（每项最多 60 字），可选项数不能超过选项数。", "A poll needs a title (at most 100 characters) and 2 to 10 different options (at most 60 each), and no more choices than options.", 400);
-    public static readonly Refusal PollTooMany = new("poll.too-many", "一次闪聚最多 20 个投票。", "A gathering has at most 20 polls.");
+    public static readonly Refusal PollForm = new("poll.form", "投票须有标题（最多 100 字）和 2 到 20 个不同的选项（每项最多 60 字），可选项数不能超过选项数。", "A poll needs a title (at most 100 characters) and 2 to 20 different options (at most 60 each), and no more choices than options.", 400);
+    public static readonly Refusal PollTooMany = new("poll.too-many", "一次会议最多 50 个投票。", "A gathering has at most 50 polls.");
     public static readonly Refusal PollTarget = new("poll.target", "这个投票不存在，或者不能再这样做。", "The poll does not exist, or this can no longer be done with it.", 400);
     public static readonly Refusal PollVoters = new("poll.voters", "征求意见不形成决议，不能只问有表决权的党员。要作决议，请在党员大会或委员会上表决。", "A poll decides nothing, so it can't be limited to voters. To decide, hold a vote in a members' or committee meeting.", 400);
     public static readonly Refusal PollClosed = new("poll.closed", "投票已经结束。", "The poll is closed.");
@@ -181,8 +181,7 @@ public static class Rulebook
     public static readonly Refusal MediaDisk = new("media.disk", "服务器空间不足，暂时不能上传图片和录音录像；文字消息照常发送。", "The hub is running out of space and accepts no pictures or recordings for now. You can still send messages without files.", 503);
 
     public static readonly Refusal RecordingType = new("media.recording-type", "这个文件不是每部手机都能播放。请用 MP4（H.264/AAC）、M4A 或 MP3；用相机拍摄时，请关闭“高效视频”（HEVC）。", "This file won't play on every phone. Use MP4 (H.264/AAC), M4A or MP3. In your camera's settings, turn off high-efficiency video (HEVC).", 415);
-    public static readonly Refusal ClipSize = new("media.clip-size", "录音不超过 2 MB，录像不超过 10 MB，都不超过 60 秒。", "Voice messages can have up to 2 MB, videos up to 10 MB, both up to 60 seconds.", 413);
-    public static readonly Refusal ChatClip = new("media.chat-clip", "录音不超过 60 秒、2 MB；录像不超过 5 分钟、200 MB。", "Voice messages can have up to 60 seconds and 2 MB, videos up to 5 minutes and 200 MB.", 413);
+    public static readonly Refusal ClipSize = new("media.clip-size", "录音不超过 60 秒、2 MB；录像不超过 5 分钟、200 MB。", "Voice messages can have up to 60 seconds and 2 MB, videos up to 5 minutes and 200 MB.", 413);
     public static readonly Refusal FileSize = new("media.file-size", "文件不超过 50 MB，文件名不超过 120 个字。", "Files can have up to 50 MB and a name of up to 120 characters.", 413);
 
     // Lessons

@@ -53,12 +53,25 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
         }
 
         (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Mp3(61), 5))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
-        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Read("video-300s.mp4"), 5))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
+        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Read("video-301s.mp4"), 5))).Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
         (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost + 1), 60)))
             .Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
         (await member.SendAsync(Clips.Upload(id, "voice", SampleRecordings.Voice((int)SpooledClip.VoiceMost), 60))).Expect(HttpStatusCode.Created);
-        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Video((int)SpooledClip.VideoMost + 1), 60)))
-            .Expect(HttpStatusCode.RequestEntityTooLarge, "media.clip-size");
+        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Read("video-300s.mp4"), 300))).Expect(HttpStatusCode.Created);
+        (await member.SendAsync(Clips.Upload(id, "video", SampleRecordings.Video((int)PictureUpload.BodyMost + 1), 60))).Expect(HttpStatusCode.Created);
+    }
+
+    [Fact]
+    public async Task A_video_sent_as_a_chat_file_loses_its_location()
+    {
+        using var member = await hub.CallAsync(Tenant.Member);
+        byte[] video = [.. SampleRecordings.Read("vp9.mp4"), 0, 0, 0, 24, .. "udtaxyz+39.90+116.40"u8];
+        var form = new MultipartFormDataContent { { new ByteArrayContent(video), "file", "home.mp4" } };
+        var sent = await member.SendAsync(new HttpRequestMessage(HttpMethod.Post, $"/api/media?gathering=chat-{Tenant.Branch}") { Content = form });
+
+        var stored = await member.GetAsync($"/api/media/{sent.Expect(HttpStatusCode.Created).Json.GetProperty("media")}");
+        Assert.Equal(video[..^24], stored.Bytes[..^24]);
+        Assert.DoesNotContain("+116.40", stored.Text, StringComparison.Ordinal);
     }
 
     [Fact]

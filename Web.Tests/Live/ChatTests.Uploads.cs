@@ -16,8 +16,8 @@ public sealed partial class ChatTests
         using var member = await _hub.CallAsync(Tenant.Member);
         Assert.Equal(60, (await SendAsync("voice", SampleRecordings.Mp3(60))).Json.GetProperty("seconds").GetInt32());
         Assert.Equal(300, (await SendAsync("video", SampleRecordings.Read("video-300s.mp4"))).Json.GetProperty("seconds").GetInt32());
-        Assert.Equal("media.chat-clip", (await SendAsync("voice", SampleRecordings.Mp3(61))).Rule);
-        Assert.Equal("media.chat-clip", (await SendAsync("video", SampleRecordings.Read("video-301s.mp4"))).Rule);
+        Assert.Equal("media.clip-size", (await SendAsync("voice", SampleRecordings.Mp3(61))).Rule);
+        Assert.Equal("media.clip-size", (await SendAsync("video", SampleRecordings.Read("video-301s.mp4"))).Rule);
         Assert.Equal("media.recording-type", (await SendAsync("voice", SampleRecordings.Read("opus.webm"))).Rule);
         Assert.Equal("media.recording-type", (await SendAsync("video", SampleRecordings.Read("h264-opus.mp4"))).Rule);
 
@@ -37,7 +37,7 @@ public sealed partial class ChatTests
         Assert.Equal("chat.full", (await member.SendAsync(Upload(chat, "a.zip", new byte[50 * Megabyte]))).Rule);
         Assert.Equal("media.file-size", (await member.SendAsync(Upload(chat, "a.zip", new byte[(50 * Megabyte) + 1]))).Rule);
         Assert.Equal("chat.full", (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video(200 * Megabyte), 2))).Rule);
-        Assert.Equal("media.chat-clip", (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video((200 * Megabyte) + 1), 2))).Rule);
+        Assert.Equal("media.clip-size", (await member.SendAsync(Clips.Upload(chat, "video", SampleRecordings.Video((200 * Megabyte) + 1), 2))).Rule);
 
         var atOnce = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => member.SendAsync(Upload(chat, "last.txt", new byte[10]))));
         Assert.Equal([HttpStatusCode.Created, HttpStatusCode.Conflict, HttpStatusCode.Conflict], atOnce.Select(static it => it.Status).Order());

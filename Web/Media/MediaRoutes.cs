@@ -2,6 +2,7 @@ using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Media;
 using Grains.Rules;
+using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -49,7 +50,7 @@ public sealed class MediaRoutes : IRoutes
         }
 
         var chat = gathering is { Length: > 0 } && Chat.Is(gathering);
-        var most = chat ? PictureUpload.ChatBodyMost : PictureUpload.BodyMost;
+        var most = gathering is { Length: > 0 } && !StudyRules.IsItem(gathering) ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
         // Before a refusal too: where the rest of the body may not come in, the connection ends and nobody reads the refusal.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -83,6 +84,7 @@ public sealed class MediaRoutes : IRoutes
     {
         if (upload.File is { } file)
         {
+            Recording.RemoveLocation(file);
             var kept = await media.SaveAsync(
                 new NewMedia(member, gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = ChatLimits.FileMost }, file, cancellation);
             return Answers.Created(new FileRef(kept.Id, kept.Name!, kept.Bytes));
@@ -95,7 +97,7 @@ public sealed class MediaRoutes : IRoutes
                 new NewMedia(
                     member, gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.Recording.ContentType, 0, 0)
                 {
-                    Seconds = upload.Seconds, Most = SpooledClip.ChatVideoMost,
+                    Seconds = upload.Seconds, Most = SpooledClip.VideoMost,
                 },
                 clip.Open(),
                 cancellation);

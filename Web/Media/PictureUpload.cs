@@ -20,9 +20,8 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
     /// <summary>Both pictures with the multipart frame around them.</summary>
     public const long BodyMost = PictureMost + ThumbMost + (16 * 1024);
 
-    /// <summary>As above for a chat.</summary>
-    public const long ChatBodyMost = SpooledClip.ChatVideoMost + (16 * 1024);
-    private const int ChatVideoSeconds = 300;
+    /// <summary>The same for a room or chat, which takes videos.</summary>
+    public const long VideoBodyMost = SpooledClip.VideoMost + (16 * 1024);
 
     private const int PartsMost = 8;
     private const int BoundaryMost = 100;
@@ -69,7 +68,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 
         return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds <= (chat && ClipKind == ClipKind.Video ? ChatVideoSeconds : RoomLimits.ClipSeconds) ? null : TooLong
+            ? Picture is null && Seconds <= (ClipKind == ClipKind.Video ? RoomLimits.VideoSeconds : RoomLimits.ClipSeconds) ? null : Rulebook.ClipSize
             : Picture is null ? Rulebook.Invalid : null;
     }
 
@@ -98,9 +97,8 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
             case "voice" or "video" when clips && Clip is null:
                 ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
                 (Clip, wrong) = await SpooledClip.TakeAsync(
-                    spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : chat ? SpooledClip.ChatVideoMost : SpooledClip.VideoMost, cancellation);
-                return wrong == Rulebook.ClipSize ? TooLong
-                    : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
+                    spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost, cancellation);
+                return wrong == Rulebook.ClipSize ? wrong : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
                     : wrong;
             case "file" when chat && File is null:
                 FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
@@ -114,6 +112,4 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
                 return Rulebook.Invalid;
         }
     }
-
-    private Refusal TooLong => chat ? Rulebook.ChatClip : Rulebook.ClipSize;
 }

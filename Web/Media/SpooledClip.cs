@@ -9,11 +9,9 @@ public sealed class SpooledClip : IAsyncDisposable
 {
     /// <summary>2 MB: a minute of speech at 256 kbit/s, eight times what phones record.</summary>
     public const long VoiceMost = 2 * 1024 * 1024;
-    /// <summary>10 MB, as a picture: a minute at 1.2 Mbit/s, which the client asks its recorder for, has 9 MB.</summary>
-    public const long VideoMost = 10 * 1024 * 1024;
 
-    /// <summary>200 MB in a chat, where a video may be taken with the phone's camera.</summary>
-    public const long ChatVideoMost = 200L * 1024 * 1024;
+    /// <summary>200 MB, because a video may be taken with the phone's camera.</summary>
+    public const long VideoMost = 200L * 1024 * 1024;
 
     private readonly FileStream _file;
 

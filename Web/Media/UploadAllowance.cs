@@ -9,8 +9,8 @@ namespace Web.Media;
 /// <summary>How much room uploads may take; from the configuration's section <c>Uploads</c>.</summary>
 public sealed class UploadOptions
 {
-    /// <summary>Megabytes that a member may upload within 24 hours: some 300 pictures as the client sends them, or ten minutes of video. 0 lifts it.</summary>
-    public int DayMegabytes { get; set; } = 100;
+    /// <summary>Megabytes that a member may upload within 24 hours: two videos of the largest size and some 300 pictures. 0 lifts it.</summary>
+    public int DayMegabytes { get; set; } = 500;
 
     /// <summary>Megabytes that stay free on the data folder's disk for messages and whatever else has to be stored.</summary>
     public int FreeMegabytes { get; set; } = 1024;

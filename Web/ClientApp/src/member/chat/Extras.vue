@@ -29,7 +29,7 @@ async function chosen(event: Event) {
   if (!file) return
   fault.value = refusal.value = undefined
   const seconds = file.type.startsWith('video/') ? await secondsOf(file) : undefined
-  const plays = !!seconds && seconds <= LIMITS.chatVideoSeconds && file.size <= LIMITS.chatVideoBytes
+  const plays = !!seconds && seconds <= LIMITS.videoSeconds && file.size <= LIMITS.videoBytes
   if (!plays && file.size > LIMITS.fileBytes) {
     fault.value = seconds ? 'chat.videoTooBig' : 'chat.fileTooBig'
     return

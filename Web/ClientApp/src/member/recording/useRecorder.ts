@@ -3,7 +3,7 @@ import type { Clip } from '@/shared/api/wire'
 import { record, type Recording } from './recorder'
 
 /** Record, listen, record again. Leaving the component releases the microphone and camera. */
-export function useRecorder(limit: number) {
+export function useRecorder(limit: number, videoLimit = limit) {
   const kind = ref<Clip['kind']>('voice')
   const running = shallowRef<Recording>()
   const made = shallowRef<{ blob: Blob; url: string }>()
@@ -37,7 +37,7 @@ export function useRecorder(limit: number) {
     kind.value = next
     seconds.value = 0
     try {
-      const recording = await record(next, limit)
+      const recording = await record(next, next === 'video' ? videoLimit : limit)
       if (mine === turn) {
         running.value = recording
         timer = setInterval(

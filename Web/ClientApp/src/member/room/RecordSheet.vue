@@ -8,23 +8,20 @@ import { LIMITS, type Clip, type Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { isChat } from '@/shared/live/ids'
 
 /** Records, plays back, sends. Closing it lets go of microphone and camera whatever it was doing. */
 const props = defineProps<{ gathering: string; voice?: boolean }>()
 const emit = defineEmits<{ close: []; done: [clip: Clip] }>()
 const { t } = useFormat()
-const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(LIMITS.clipSeconds)
-const chat = isChat(props.gathering)
+const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(LIMITS.clipSeconds, LIMITS.videoSeconds)
 /** The hub takes only videos that play on every phone. If this browser cannot record them, the phone's camera can. */
 const needsCamera = !props.voice && !recordsPortably('video')
 const KINDS = props.voice || needsCamera ? (['voice'] as const) : (['voice', 'video'] as const)
 const progress = ref<number>()
 const refusal = ref<Refusal>()
 const camera = ref<HTMLInputElement>()
-const videoBytes = chat ? LIMITS.chatVideoBytes : LIMITS.videoBytes
 const tooBig = computed(
-  () => !!made.value && made.value.blob.size > (kind.value === 'voice' ? LIMITS.voiceBytes : videoBytes),
+  () => !!made.value && made.value.blob.size > (kind.value === 'voice' ? LIMITS.voiceBytes : LIMITS.videoBytes),
 )
 watch(made, () => (refusal.value = progress.value = undefined))
 
@@ -53,7 +50,7 @@ async function send() {
 
 <template>
   <Sheet :title="t('room.record')" @close="emit('close')">
-    <p class="small quiet">{{ t('room.recordHint', { n: LIMITS.clipSeconds }) }}</p>
+    <p class="small quiet">{{ t(voice ? 'room.recordHint' : 'room.recordHintVideo', { n: LIMITS.clipSeconds }) }}</p>
     <template v-if="running">
       <video
         v-if="kind === 'video'"

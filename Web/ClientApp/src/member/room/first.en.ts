@@ -37,6 +37,7 @@ const words: typeof zh = {
   record: 'Record voice or video',
   recordVoice: 'Record voice',
   recordVideo: 'Record video',
+  recordHintVideo: 'Up to {n} seconds of voice, or 5 minutes of video.',
   recordHint: 'At most {n} seconds. You can listen to it before you send it.',
   camera: 'Use the camera',
   recordFailed: 'The recording failed. Please try again.',

@@ -35,6 +35,7 @@ export default {
   record: '录音或录像',
   recordVoice: '录语音',
   recordVideo: '录视频',
+  recordHintVideo: '语音最长 {n} 秒，视频最长 5 分钟。',
   recordHint: '最长 {n} 秒。录好后可以先听一遍再发。',
   camera: '用相机拍',
   recordFailed: '没有录上，请重录。',
