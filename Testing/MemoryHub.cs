@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Grains.Gatherings;
 using Grains.Inbox;
+using Grains.Minutes;
 using Grains.Points;
 using Storage.Journal;
 
@@ -179,7 +180,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case Reminder reminder:
                 stored.Reminders.Add(reminder);
                 break;
-            case Call or Word or PersonalCall:
+            case Call or PlanFact or Word or PersonalCall:
                 break;
             default:
                 throw new NotSupportedException(fact.GetType().Name);

@@ -4,6 +4,7 @@ using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Offices;
+using Grains.Plans;
 using Grains.Rules;
 using Grains.Tests.Gateways;
 using Grains.Tests.Relations;
@@ -135,7 +136,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Half_an_hour_before_a_planned_gathering_exactly_those_it_will_expect_are_reminded_once()
+    public async Task An_hour_before_a_planned_gathering_exactly_those_it_will_expect_are_reminded_once()
     {
         await _people.PersonAsync(Category.Guest);
         await _people.PersonAsync(Category.Activist);
@@ -144,7 +145,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         var room = hub.Grains.GetGrain<IGatheringGrain>(charter.Id);
         Assert.Null((await room.Summon(_people.Officer, charter, TimeSpan.FromMinutes(30))).Refusal);
         Assert.Null((await room.Submit("n", [new ExcuseMember(_people.Officer, excused.Member, "出差")]))[0].Refusal);
-        hub.Clock.Advance(TimeSpan.FromMinutes(89));
+        hub.Clock.Advance(TimeSpan.FromMinutes(59));
         await WakeAsync(new MeetingReminders(hub.Database));
         Assert.Empty(await LinesAsync(charter.Id));
 
@@ -156,7 +157,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var reminded = (await LinesAsync(charter.Id)).Select(static it => it.Member).ToList();
         Assert.Equal([(charter.Id, charter.Topic, null)], await WaitsAsync(_people.Member));
-        hub.Clock.Advance(TimeSpan.FromMinutes(30));
+        hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsAsync(_people.Member));
         var expected = await hub.Database.Query<string>($"select member from roster_line where gathering = {charter.Id} and expected = 1 and member <> {excused.Member} order by member");
@@ -180,14 +181,14 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.True(Assert.Single(await WaitsOfAsync()).IsMoved);
         Assert.DoesNotContain(_people.Officer.Member, (await LinesAsync(charter.Id)).Select(static it => it.Member));
-        hub.Clock.Advance(TimeSpan.FromMinutes(89));
+        hub.Clock.Advance(TimeSpan.FromMinutes(59));
         await room.Tick();
         await WakeAsync(reminders);
         Assert.True(Assert.Single(await WaitsOfAsync()).IsMoved);
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await WakeAsync(reminders);
         Assert.Equal((false, opensAt), Assert.Single(await WaitsOfAsync()) is var line ? (line.IsMoved, line.OpensAt!.Value) : default);
-        hub.Clock.Advance(TimeSpan.FromMinutes(30));
+        hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsOfAsync());
         Assert.Equal(Rulebook.HasOpened, await MoveAsync(_people.Officer));

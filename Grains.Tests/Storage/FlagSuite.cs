@@ -30,7 +30,7 @@ public abstract class FlagSuite(DatabaseFixture fixture)
             Facts = [new FlagsSettled(1, FlagsSettled.Hidden), appeal],
         });
 
-        var flags = await log.Flags(id);
+        var flags = await log.Flags(id, "m-officer");
         Assert.Equal([(1L, "hidden"), (2L, null)], flags.Select(static f => (f.Seq, f.Settled)));
         Assert.Equal(["离题", "不实"], flags[0].Reasons);
         Assert.Equal("您好", flags[0].Text);

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Points;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage.Journal;
@@ -216,7 +217,7 @@ public abstract class JournalSuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Equal(Commit.Done, await Append(signed with { Version = 2, Reason = "更正" }));
         var latest = await _scene.Gatherings.LatestMinutes(row.Charter.Id, Scene.None);
         Assert.Equivalent(signed with { Version = 2, Reason = "更正" }, latest, strict: true);
-        var all = await new LogQueries(fixture.Database).Minutes(row.Charter.Id);
+        var all = (await fixture.Database.Query<MinutesRow>($"{MinutesRow.Select} where gathering = {row.Charter.Id} order by version")).Select(static it => it.Minutes).ToArray();
         Assert.Equal(["", ""], all.Select(version => version.Body.Remarks));
     }
 

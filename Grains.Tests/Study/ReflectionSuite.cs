@@ -131,7 +131,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal([1, -1], await PointsAsync(member, 2));
         Assert.Empty((await Threads.Page(reader, item))!.Items);
-        Assert.Empty(await hub.Services.GetRequiredService<LogQueries>().Flags(item));
+        Assert.Empty(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer"));
         Assert.Equal(Rulebook.AppealTarget, (await TryAsync(item, new Appeal(member, seq, "我后悔了"))).Refusal);
         Assert.Equal(Worth.Point, (await SayAsync(item, member, Own)).Worth);
     }
@@ -173,7 +173,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var seq = (await SayAsync(item, member, Own)).Seq;
         await SubmitAsync(item, new Flag(reader, seq, "离题"));
         Assert.Equal(0, await hub.Database.First<long>($"select (select count(*) from audit where actor = {reader.Member}) + (select count(*) from command where actor = {reader.Member})"));
-        Assert.Equal(["离题"], Assert.Single(await hub.Services.GetRequiredService<LogQueries>().Flags(item)).Reasons);
+        Assert.Equal(["离题"], Assert.Single(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer")).Reasons);
     }
 
     [Fact]

@@ -194,7 +194,7 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
         var ofLeaders = (await database.Query<long>($"""
             select f.seq from flag f join message m on m.gathering = f.gathering and m.seq = f.seq where f.gathering = {chat} and {IsByLeader(Chat.NodeOf(chat))}
             """, cancellation)).ToHashSet();
-        return [.. (await messages.Flags(chat, cancellation)).Where(flag => flag.Settled is null && !ofLeaders.Contains(flag.Seq))];
+        return [.. (await messages.Flags(chat, reader: "", cancellation)).Where(flag => flag.Settled is null && !ofLeaders.Contains(flag.Seq))];
     }
 
     /// <summary>What the officer decides about as the organisation in charge, each with that one message alone.</summary>

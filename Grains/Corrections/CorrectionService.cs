@@ -6,6 +6,7 @@ using Grains.Clock;
 using Grains.Desks;
 using Grains.Development;
 using Grains.Gateways;
+using Grains.Minutes;
 using Grains.Months;
 using Grains.Offices;
 using Grains.Organisation;
@@ -30,6 +31,8 @@ public enum CorrectionField
     Category,
     /// <summary>A <see cref="Rules.Relation"/>.</summary>
     Relation,
+    /// <summary>The member's <see cref="MeetingMark"/> at the gathering that the correction is about.</summary>
+    Attendance,
     /// <summary>A figure of the member's month.</summary>
     Figure,
     /// <summary>The member's 学时 of one kind in one year.</summary>
@@ -79,6 +82,9 @@ public sealed record Correction(
 
     /// <summary>At the desk: this officer may decide it.</summary>
     public bool? May { get; init; }
+
+    /// <summary>The topic of the meeting whose attendance is disputed.</summary>
+    public string? Meeting { get; init; }
 }
 
 /// <summary>
@@ -86,7 +92,7 @@ public sealed record Correction(
 /// open and the value is the one it was asked against, so of two officers at once one decides.
 /// </summary>
 public sealed class CorrectionService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, MonthLines months, Hours hours, HubCalendar calendar,
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, MonthLines months, Hours hours, HubCalendar calendar,
     IOptions<TransferOptions> holidays) : IFeature, IDueSource, IDesk
 {
     private const int ReasonMost = 500;
@@ -104,7 +110,7 @@ public sealed class CorrectionService(
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<Outcome> File(string member, FileCorrection asked) =>
-        IsFigure(asked.Field) ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
+        IsFigure(asked.Field) || asked.Field == CorrectionField.Attendance ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
         {
             if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
             {
@@ -148,7 +154,13 @@ public sealed class CorrectionService(
                 return Rulebook.Invalid;
             }
 
-            if (!IsReason(asked.Reason, needed: false))
+            var wanted = asked.Field == CorrectionField.Attendance ? await marks.Wanted(about, asked.Wanted) : "";
+        if (wanted is null || wanted == count)
+        {
+            return wanted is null ? Rulebook.CorrectionValue : Rulebook.CorrectionSame;
+        }
+
+        if (!IsReason(asked.Reason, needed: false))
             {
                 return Rulebook.CorrectionReason;
             }
@@ -187,13 +199,18 @@ public sealed class CorrectionService(
             string[] barred = [.. before.Select(static it => it.Barred), .. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}"), .. enteredBy];
             return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
                 insert into correction (id, member, field, about, level, barred, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count}, '', {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
+                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count}, {wanted}, {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
                 """);
         });
 
     /// <summary>The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.</summary>
     private async Task<(string About, string? Count, IReadOnlyList<string> EnteredBy)?> Disputed(string member, FileCorrection asked)
     {
+        if (asked is { Field: CorrectionField.Attendance, About: var gathering })
+        {
+            return await marks.Of(gathering ?? "", member) is { } mark ? (gathering!, $"{mark}", await marks.EnteredBy(gathering!, member)) : null;
+        }
+
         if (asked.Field == CorrectionField.Hours)
         {
             return hours.ParseFigure(asked.About) is var (year, kind)
@@ -250,7 +267,13 @@ public sealed class CorrectionService(
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
             var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}")
                 .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
-            if (isFigure)
+            if (found.Field == CorrectionField.Attendance)
+        {
+            changes.May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
+            return asked.Apply ? changes.Then(await marks.Correct(by, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
+        }
+
+        if (isFigure)
             {
                 // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
                 var was = hours.ParseFigure(found.About) is var (year, kind)
@@ -342,7 +365,8 @@ public sealed class CorrectionService(
 
     private static Sql Select(Sql which) => $"""
         select c.id, c.field, c.about, c.level, c.barred, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer, who.name as decided_by, c.decided_at,
-            m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path
+            m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path,
+            (select g.topic from gathering g where g.id = c.about) as meeting
         from correction c join member m on m.id = c.member join node n on n.id = m.node left join member who on who.id = c.decided_by
         {which}
         """;

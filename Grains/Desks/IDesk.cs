@@ -19,6 +19,8 @@ public enum MatterKind
     Minutes,
     /// <summary>A study item to remove from another platform by hand.</summary>
     Platform,
+    /// <summary>Agenda items that members have proposed.</summary>
+    Proposal,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
     Suggestion,

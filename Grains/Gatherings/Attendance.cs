@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Plans;
 using Grains.Rules;
 using Grains.Text;
 using Grains.Votes;
@@ -90,6 +91,9 @@ public sealed record Excuse(
     [property: Id(2)] string By,
     [property: Id(3)] DateTimeOffset At) : IRoomFact
 {
+    /// <summary>请假 takes one tap. The reason can follow.</summary>
+    public const string NoReason = "—";
+
     public bool IsWithdrawn => Reason.Length == 0;
 
     RowWrite IRoomFact.Row(string gathering) => IsWithdrawn
@@ -171,7 +175,7 @@ internal sealed partial class Room
             SitIn(enter.By, draft);
         }
 
-        if ((leads || !enter.Watching) && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark)
+        if ((leads || !enter.Watching || Charter.Type.IsLife()) && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark)
         {
             draft.Add(mark);
         }
@@ -218,6 +222,12 @@ internal sealed partial class Room
         if (excuse.Member != excuse.By.Member && !IsOfficer(excuse.By))
         {
             return RefuseOrder(excuse.By);
+        }
+
+        // Nobody could answer beforehand if the gathering was called on the spot.
+        if (IsOpen && Charter.WasPlanned() && !IsOfficer(excuse.By))
+        {
+            return Refuse(Rulebook.ExcuseLate);
         }
 
         if (reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints)

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Unicode;
 using Grains.Consultations;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Votes;
 
@@ -41,6 +42,7 @@ internal sealed partial class StoredJson : JsonSerializerContext
         {
             new JsonStringEnumConverter<Electorate>(), new JsonStringEnumConverter<ClipKind>(),
             new JsonStringEnumConverter<VoteRule>(), new JsonStringEnumConverter<VoteMethod>(), new JsonStringEnumConverter<VoteState>(),
+            new JsonStringEnumConverter<Presence>(), new JsonStringEnumConverter<Capacity>(),
         },
     });
 }

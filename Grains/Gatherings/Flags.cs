@@ -41,7 +41,16 @@ public sealed record DecideAppeal(
     [property: Id(2)] string Note) : RoomCommand(By), IOrder
 {
     internal override Phase During => Phase.Open | Phase.Over;
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Moderation.Decide(this, draft);
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.JudgeAppeal(this, draft);
+}
+
+/// <summary>The hub's clock passes a late appeal to the level above.</summary>
+[GenerateSerializer, Immutable, Alias("escalate-appeal")]
+public sealed record EscalateAppeal(Actor By, [property: Id(0)] long Seq) : RoomCommand(By)
+{
+    internal override Phase During => Phase.Open | Phase.Over;
+
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.Moderation.Escalate(this, draft);
 }
 
 /// <summary>A member flagged a message: one row per (message, member). No entry of the log: only officers learn of it, without the name.</summary>
@@ -70,13 +79,14 @@ public sealed record FlagsSettled(long Seq, string Outcome) : IRoomFact
 /// <param name="Restored">Null: not decided.</param>
 [method: ExplicitConstructor]
 public sealed record AppealFact(
-    long Seq, string Member, string Text, DateTimeOffset At, bool? Restored = null, string? DecidedBy = null, DateTimeOffset? DecidedAt = null) : IRoomFact
+    long Seq, string Member, string Text, DateTimeOffset At, bool? Restored = null, string? DecidedBy = null, DateTimeOffset? DecidedAt = null,
+    bool Escalated = false) : IRoomFact
 {
     RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
         insert into appeal (gathering, seq, member, text, at, restored, decided_by, decided_at)
         values ({gathering}, {Seq}, {Member}, {Text}, {At}, {Restored}, {DecidedBy}, {DecidedAt})
-        on conflict (gathering, seq) do update
-        set restored = excluded.restored, decided_by = excluded.decided_by, decided_at = excluded.decided_at
+        on conflict (gathering, seq) do update set text = excluded.text, escalated = {Escalated},
+            restored = excluded.restored, decided_by = excluded.decided_by, decided_at = excluded.decided_at
         where appeal.restored is null
         """);
 }
@@ -93,6 +103,11 @@ internal sealed partial class Room
         Attendance.Find(flag.By.Member) is { Inside: true } ? Moderation.Flag(flag, draft) : Refuse(Rulebook.NotInside);
 
     internal RoomAnswer DecideAppealed(Appeal appeal, Draft draft) => Knows(appeal.By) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
+
+    internal RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
+        Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, Charter.NodePath) is not null
+            ? Refuse(Rulebook.AppealAbove)
+            : Moderation.Decide(decide, draft);
 
     (string Rule, string Source)? ITalk.EarnedBy(long seq) => _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;
 }

@@ -1,3 +1,4 @@
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
@@ -58,7 +59,7 @@ internal sealed partial class GatheringGrain
         return new SummonAnswer(refusal, refusal is null ? room.ToBrief() : null);
     }
 
-    public async Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason)
+    public async Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null)
     {
         if (_room is not { } room || _dropped || !room.IsOfficer(by))
         {
@@ -82,7 +83,7 @@ internal sealed partial class GatheringGrain
         }
 
         var now = clock.Now();
-        var signed = latest.SignedAs(by, now, note, why.Length > 0 ? why : null);
+        var signed = latest.SignedAs(by, now, note, why.Length > 0 ? why : null, record);
         var draft = room.Begin(now);
         room.Sign(draft, signed);
         return await Commit(draft) is { } failed ? new SignAnswer(failed, null) : new SignAnswer(null, signed);

@@ -1,5 +1,6 @@
 using Grains.Gateways;
 using Grains.Members;
+using Grains.Plans;
 using Grains.Points;
 using Grains.Rules;
 using Grains.Time;
@@ -131,7 +132,7 @@ internal sealed partial class GatheringGrain(
         var room = new Room(row, options.Value);
         if (row.Terms.State != GatheringState.Planned)
         {
-            room.Attendance.Load(await store.Freeze(row.Charter, cancellation));
+            room.Attendance.Load(row.Terms.State.IsCalledOff() ? [] : await store.Freeze(row.Charter, cancellation));
             await Replay(room, row.Head, cancellation);
             foreach (var mark in await store.Marks(Id, cancellation))
             {

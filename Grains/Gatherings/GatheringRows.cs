@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Dapper;
+using Grains.Minutes;
 using Storage;
 
 namespace Grains.Gatherings;

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Dapper;
+using Grains.Minutes;
 using Grains.Points;
 using Storage;
 
@@ -129,7 +130,7 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
             select seq, member, case when settled is null then 0 else 1 end as settled from flag where gathering = {gathering} order by seq, member
             """, cancellation),
         await database.Query<AppealFact>($"""
-            select seq, member, text, at, restored, decided_by, decided_at from appeal where gathering = {gathering} order by seq
+            select seq, member, text, at, restored, decided_by, decided_at, escalated from appeal where gathering = {gathering} order by seq
             """, cancellation));
 
     // What a message earned is in its author's ledger, or still due.

@@ -1,3 +1,4 @@
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Votes;
 
@@ -38,7 +39,7 @@ public interface IGatheringGrain : IRoomGrain
 
     /// <summary>Signs the draft, or with a reason writes a new signed version (amendment). Idempotent by version.</summary>
     [Alias("sign")]
-    Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason);
+    Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null);
 
     /// <summary>Takes one step in running a vote.</summary>
     [Alias("conduct")]

@@ -1,3 +1,4 @@
+using Grains.Minutes;
 
 namespace Grains.Gatherings;
 

@@ -51,15 +51,6 @@ public sealed record Remind(Actor By, [property: Id(0)] string Member) : RoomCom
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideRemind(this, draft);
 }
 
-/// <summary>A planned gathering opens at another time, and lasts as long as planned. Excuses stay: who gave one is told, too.</summary>
-[GenerateSerializer, Immutable, Alias("reschedule")]
-public sealed record Reschedule(Actor By, [property: Id(0)] DateTimeOffset OpensAt) : RoomCommand(By), IOrder
-{
-    internal override Phase During => Phase.Planned | Phase.Open | Phase.Over;
-
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideReschedule(this, draft);
-}
-
 [GenerateSerializer, Immutable, Alias("close")]
 public sealed record Close(Actor By) : RoomCommand(By), IOrder
 {
@@ -197,33 +188,6 @@ internal sealed partial class Room
     }
 
     private static bool IsReminded(Attendee who, DateTimeOffset now) => now - who.RemindedAt < RoomLimits.SummonAgainEvery;
-
-    internal RoomAnswer DecideReschedule(Reschedule to, Draft draft)
-    {
-        if (Terms.State != GatheringState.Planned)
-        {
-            return Refuse(Rulebook.HasOpened);
-        }
-
-        var opensAt = to.OpensAt.WholeMilliseconds();
-        if (opensAt <= draft.At || opensAt > draft.At + RoomLimits.PlanAhead)
-        {
-            return Refuse(Rulebook.OpensAtPast);
-        }
-
-        if (opensAt != Charter.OpensAt)
-        {
-            Change(draft, Terms with { ClosesAt = opensAt + (Terms.ClosesAt - Charter.OpensAt) });
-            Charter = Charter with { OpensAt = opensAt };
-            draft.Add(new OpensAt(opensAt));
-            draft.Add(new OldReminders());
-            draft.Add(new NewTime(Charter, draft.At, to.By.Member));
-            draft.Audit(to.By.Member, RoomActions.Reschedule, Charter.Id, $"{opensAt.ToUnixTimeMilliseconds()}");
-            draft.News.Add(("planned", null));
-        }
-
-        return Done with { At = draft.At };
-    }
 
     internal RoomAnswer DecideClose(Close close, Draft draft)
     {

@@ -34,6 +34,13 @@ public sealed class LogQueries(HubDatabase database) : IFeature
     public async Task<Entry[]> Whole(string gathering, long[] seqs, CancellationToken cancellation = default) =>
         [.. await Entries($"gathering = {gathering} and seq in {seqs} order by seq", cancellation), .. await Altering(gathering, seqs, cancellation)];
 
+    /// <summary>Those of the messages that are not hidden, with their latest text.</summary>
+    public async Task<Entry[]> Visible(string gathering, long[] seqs)
+    {
+        var messages = seqs.Length == 0 ? [] : await Entries($"gathering = {gathering} and seq in {seqs} and kind = 'Message' order by seq", default);
+        return [.. messages.Select((await About(gathering, messages)).Told).Where(static it => it.Text is not null)];
+    }
+
     /// <summary>What a page of the log may not tell any more: read after the page, so that nothing slips through.</summary>
     public async Task<Retractions> About(string gathering, IReadOnlyList<Entry> page, CancellationToken cancellation = default)
     {
@@ -75,13 +82,13 @@ public sealed class LogQueries(HubDatabase database) : IFeature
         (await Entries($"gathering = {gathering} and kind in ('Muted', 'Unmuted') order by seq desc", cancellation))
             .FirstOrDefault(entry => entry.Subject == member)?.Kind == EntryKind.Muted;
 
-    /// <summary>Flagged messages by seq.</summary>
-    public async Task<FlaggedMessage[]> Flags(string gathering, CancellationToken cancellation = default)
+    /// <summary>Flagged messages by seq, except the reader's own.</summary>
+    public async Task<FlaggedMessage[]> Flags(string gathering, string reader, CancellationToken cancellation = default)
     {
         var flags = await database.Query<FlagRow>($"""
             select f.seq, f.reason, f.at, f.settled, m.body
             from flag f join message m on m.gathering = f.gathering and m.seq = f.seq
-            where f.gathering = {gathering} order by f.seq, f.at
+            where f.gathering = {gathering} and m.author <> {reader} order by f.seq, f.at
             """, cancellation);
         var texts = await EditedTexts(gathering, cancellation);
         return
@@ -147,10 +154,6 @@ public sealed class LogQueries(HubDatabase database) : IFeature
             from ballot b join roster_line r on r.gathering = b.gathering and r.member = b.member
             where b.gathering = {gathering} and b.poll = {poll.Opened.Poll!.Id} order by r.member
             """, cancellation);
-
-    /// <summary>All versions of the minutes, the first first; drafts have no signature.</summary>
-    public async Task<MinutesVersion[]> Minutes(string gathering, CancellationToken cancellation = default) =>
-        [.. (await database.Query<MinutesRow>($"{MinutesRow.Select} where gathering = {gathering} order by version", cancellation)).Select(static row => row.Minutes)];
 
     private async Task<Entry[]> Altering(string gathering, long[] seqs, CancellationToken cancellation) => seqs.Length == 0 ? []
         : await Entries($"gathering = {gathering} and kind in ('Hidden', 'Restored', 'Edited') and target in {seqs} order by seq", cancellation);

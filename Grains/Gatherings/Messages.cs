@@ -207,6 +207,7 @@ public static class MessageActions
     public const string DismissFlags = "message.dismiss-flags";
     /// <summary>Not written any more: old lines say that it was done, and not by whom.</summary>
     public const string Flag = "message.flag";
+    public const string Escalate = "message.escalate";
     public const string Hide = "message.hide";
     public const string ReadFlags = "message.read-flags";
     public const string Restore = "message.restore";

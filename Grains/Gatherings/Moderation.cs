@@ -61,7 +61,8 @@ internal sealed class Moderation(ITalk talk)
         if (Flags.IsOpen(dismiss.Seq))
         {
             Settle(draft, dismiss.Seq, FlagsSettled.Dismissed);
-            draft.Audit(dismiss.By.Member, MessageActions.DismissFlags, talk.Id, $"{dismiss.Seq}");
+            // Without the seq: an officer who reads the audit must not learn that their own message was flagged.
+            draft.Audit(dismiss.By.Member, MessageActions.DismissFlags, talk.Id);
         }
 
         return Done with { At = draft.At };
@@ -113,13 +114,29 @@ internal sealed class Moderation(ITalk talk)
             return standing.Text == text ? Done with { At = draft.At } : new RoomAnswer(Rulebook.AppealDecided);
         }
 
+        if (draft.At > talk.Posting.HiddenAt(appeal.Seq) + RoomLimits.AppealWithin)
+        {
+            return new RoomAnswer(Rulebook.AppealLate);
+        }
+
         if (PlainText.CodePoints(text) is 0 or > RoomLimits.AppealCodePoints)
         {
             return new RoomAnswer(Rulebook.AppealText);
         }
 
-        Put(draft, new AppealFact(appeal.Seq, appeal.By.Member, text, draft.At));
+        Put(draft, new AppealFact(appeal.Seq, appeal.By.Member, text, draft.At, Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }));
         draft.Audit(appeal.By.Member, MessageActions.Appeal, talk.Id, $"{appeal.Seq}");
+        return Done with { At = draft.At };
+    }
+
+    public RoomAnswer Escalate(EscalateAppeal escalate, Draft draft)
+    {
+        if (Flags.AppealOf(escalate.Seq) is { Restored: null, Escalated: false } appeal)
+        {
+            Put(draft, appeal with { Escalated = true });
+            draft.Audit(escalate.By.Member, MessageActions.Escalate, talk.Id, $"{appeal.Seq}");
+        }
+
         return Done with { At = draft.At };
     }
 

@@ -15,7 +15,7 @@ internal sealed class PostingBook(RoomOptions options)
 
     private sealed record Posted(
         string Author, string Name, string Excerpt, DateTimeOffset At, bool Media, int Depth, bool Hidden = false,
-        bool Question = false, string? HiddenBy = null, bool Restored = false, long? Edit = null);
+        bool Question = false, string? HiddenBy = null, bool Restored = false, long? Edit = null, DateTimeOffset? HiddenAt = null);
 
     private readonly record struct Pace(double Spent, DateTimeOffset At, DateTimeOffset LastPost);
     public bool TryGetTaken(string author, string clientId, out long seq) => _taken.TryGetValue((author, clientId), out seq);
@@ -24,6 +24,8 @@ internal sealed class PostingBook(RoomOptions options)
 
     /// <summary>Who hid it.</summary>
     public string? HiddenBy(long seq) => _posts.TryGetValue(seq, out var post) ? post.HiddenBy : null;
+    public DateTimeOffset? HiddenAt(long seq) => _posts.GetValueOrDefault(seq)?.HiddenAt;
+
     public bool IsRestored(long seq) => _posts.TryGetValue(seq, out var post) && post.Restored;
 
     /// <summary>Seq of the latest edit; null where the message stands as it was posted.</summary>
@@ -49,7 +51,7 @@ internal sealed class PostingBook(RoomOptions options)
         }
         else if (entry is { Kind: EntryKind.Hidden, Target: { } target } && _posts.TryGetValue(target, out var hidden))
         {
-            _posts[target] = hidden with { Hidden = true, HiddenBy = entry.Author };
+            _posts[target] = hidden with { Hidden = true, HiddenBy = entry.Author, HiddenAt = entry.At };
         }
         else if (entry is { Kind: EntryKind.Restored, Target: { } back } && _posts.TryGetValue(back, out var restored))
         {

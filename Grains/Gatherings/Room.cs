@@ -1,5 +1,7 @@
 using Grains.Inbox;
+using Grains.Minutes;
 using Grains.Organisation;
+using Grains.Plans;
 using Grains.Points;
 using Grains.Rules;
 using Grains.Votes;
@@ -40,7 +42,7 @@ internal sealed partial class Room : ITalk
     public long Fence { get; }
     public long Head => _fold.Head;
     public bool IsOpen => Terms.State == GatheringState.Open;
-    public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed;
+    public bool IsOver => Terms.State is GatheringState.Closed or GatheringState.Signed || Terms.State.IsCalledOff();
 
     /// <summary>When it closes, in the room's own time.</summary>
     private DateTimeOffset EndsAt => Terms.ClosesAt - Terms.ClockSet;
@@ -111,7 +113,11 @@ internal sealed partial class Room : ITalk
 
         TellPolls(draft);
         new Voting(this, draft).Beat(EndsAt);
-        if (draft.At >= EndsAt && Votes.Open is null)
+        if (LacksChair(draft.At))
+        {
+            EndAsNotHeld(draft);
+        }
+        else if (draft.At >= EndsAt && Votes.Open is null)
         {
             CloseRoom(draft, by: null);
         }
@@ -121,7 +127,7 @@ internal sealed partial class Room : ITalk
         }
     }
 
-    private void CloseRoom(Draft draft, Actor? by)
+    private void EndLog(Draft draft, Actor? by)
     {
         if (Reactions.TakePending() is { Length: > 0 } counters)
         {
@@ -138,7 +144,11 @@ internal sealed partial class Room : ITalk
         {
             draft.Add(mark);
         }
+    }
 
+    private void CloseRoom(Draft draft, Actor? by)
+    {
+        EndLog(draft, by);
         Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = draft.At });
         draft.Add(Minutes = MinutesDraft.Write(this));
         RewardAttendance(draft);

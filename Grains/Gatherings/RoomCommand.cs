@@ -103,7 +103,7 @@ internal sealed partial class Room
         || Rights.Instructs(actor, Charter.NodePath)
         || actor.Member == Proceedings.Recorder?.Member
         || Attendance.Find(actor.Member)?.Line is not null
-        || (Terms.State == GatheringState.Planned && RosterScope.Covers(Charter, actor) is not null);
+        || (Terms.OpenedAt is null && RosterScope.Covers(Charter, actor) is not null);
 
     private RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? Rulebook.OfficerOnly : Rulebook.NotFound);
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);

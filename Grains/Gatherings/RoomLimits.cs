@@ -42,7 +42,7 @@ public static class RoomLimits
     public const string Received = "收到";
     public static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(30);
     public static readonly TimeSpan LongestLength = TimeSpan.FromHours(4);
-    public static readonly TimeSpan PlanAhead = TimeSpan.FromDays(30);
+    public static readonly TimeSpan PlanAhead = TimeSpan.FromDays(180);
     public static readonly TimeSpan WarnBefore = TimeSpan.FromMinutes(5);
     /// <summary>A device that was lost and comes back within this never left.</summary>
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(15);
@@ -56,6 +56,7 @@ public static class RoomLimits
     public static readonly TimeSpan AliveEvery = TimeSpan.FromSeconds(5);
     /// <summary>How long an author may change what was said.</summary>
     public static readonly TimeSpan EditWithin = TimeSpan.FromMinutes(10);
+    public static readonly TimeSpan AppealWithin = TimeSpan.FromDays(30);
     public static readonly TimeSpan SummonAgainEvery = TimeSpan.FromMinutes(1);
     /// <summary>A clock on the wall that is off by less is not worth telling the room a new closing time.</summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromSeconds(5);

@@ -91,7 +91,7 @@ public sealed record GatheringTerms(
 }
 
 /// <summary>A gathering's life. The names are stored; never rename one.</summary>
-public enum GatheringState { Planned, Open, Closed, Signed }
+public enum GatheringState { Planned, Open, Closed, Signed, Cancelled, NotHeld }
 
 /// <summary>A gathering as its row stands: what the activation that has just taken the fence starts from.</summary>
 /// <param name="AliveAt">The last moment at which an activation is known to have lived; open intervals of a dead one end here.</param>

@@ -330,6 +330,7 @@ public sealed partial class Dispatcher(
         var said = lines[0].Urgency == Urgency.Soon ? lines[0].Event : lines[0].Place;
         var path = lines[0].Place switch
         {
+            ['g', '-', ..] when lines[0].Urgency == Urgency.Meeting => $"/meeting/{said}",
             ['g', '-', ..] => $"/room/{said}",
             ['c', '-', ..] or Study.ReadingReminders.Place => "/",
             ['q', '-', ..] => $"/ask/{lines[0].Place}",

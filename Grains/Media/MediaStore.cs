@@ -111,6 +111,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 select 1 from consultation_entry e
                 where e.consultation = m.consultation and e.kind = 'Message' and e.author = m.owner
                     and e.body like '%"media":"' || m.id || '"%')
+            and not exists (select 1 from meeting_paper e where e.media = m.id)
             and not exists (select 1 from transfer_paper e where e.transfer = m.transfer and e.media = m.id)
             and not exists (select 1 from lesson e where e.media = m.id)
         order by m.created_at limit @Count

@@ -57,8 +57,17 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select g.topic, b.poll, case when b.choices is null then 'anonymous' else b.choices end as choices
             from ballot b join gathering g on g.id = b.gathering where b.member = @Member order by b.gathering, b.poll
             """),
-        new("flags", "举报的消息", ["flag"], """
-            select g.topic, f.seq, f.reason, f.at, f.settled from flag f join place g on g.id = f.gathering where f.member = @Member order by f.at
+        new("meetingReplies", "会议回复", ["meeting_reply"], """
+            select g.topic, g.opens_at from meeting_reply r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at
+            """),
+        new("agendaProposals", "议题建议", ["agenda_proposal"], """
+            select g.topic, p.title, p.at, p.state, p.answer from agenda_proposal p join gathering g on g.id = p.gathering where p.member = @Member order by p.at
+            """),
+        new("catchUps", "补学", ["catch_up"], """
+            select g.topic, c.text, c.at from catch_up c join gathering g on g.id = c.gathering where c.member = @Member order by c.at
+            """),
+        new("catchUpMaterials", "补学时打开的材料", ["catch_up_opened"], """
+            select g.topic, o.material as name from catch_up_opened o join gathering g on g.id = o.gathering where o.member = @Member order by g.opens_at, o.material
             """),
         new("appeals", "申诉", ["appeal"], """
             select g.topic, a.seq, a.text, a.at, a.restored, a.decided_at from appeal a join place g on g.id = a.gathering

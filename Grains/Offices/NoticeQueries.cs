@@ -3,6 +3,7 @@ using Grains.Censuses;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Organisation;
+using Grains.Plans;
 using Grains.Rules;
 using Storage;
 using Storage.Queries;

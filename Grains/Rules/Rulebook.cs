@@ -100,8 +100,8 @@ public static class Rulebook
     public static readonly Refusal TopicMissing = new("gathering.topic", "请填写主题，最多 100 个字。", "A topic is needed, at most 100 characters.", 400);
     public static readonly Refusal GatheringId = new("gathering.id", "闪聚编号格式有误。", "The gathering's id is malformed.", 400);
     public static readonly Refusal LengthOutOfRange = new("gathering.length", "时长应在 5 分钟到 4 小时之间。", "A gathering lasts 5 minutes to 4 hours.", 400);
-    public static readonly Refusal OpensAtPast = new("gathering.opens-at", "开始时间应在现在到 30 天之内。", "A gathering can start at any time from now to 30 days ahead.", 400);
-    public static readonly Refusal HasOpened = new("gathering.has-opened", "已经开始了，不能再改时间。", "It has opened already, so its time can't be changed any more.");
+    public static readonly Refusal OpensAtPast = new("gathering.opens-at", "开始时间应在现在到 180 天之内。", "A gathering can start at any time from now to 180 days ahead.", 400);
+    public static readonly Refusal HasOpened = new("gathering.has-opened", "会议已经开始，不能再改期或取消。", "The meeting has started, so it can't be moved or cancelled.");
     public static readonly Refusal NotOpen = new("gathering.not-open", "会议还没有开始或已经结束。", "The gathering is not open.");
     public static readonly Refusal NotInside = new("gathering.not-inside", "请先进入房间。", "Please enter the room first.");
     public static readonly Refusal ExtendTooLong = new("gathering.extend", "延长后总时长不能超过 4 小时。", "A gathering cannot last longer than 4 hours in all.", 400);
@@ -214,6 +214,35 @@ public static class Rulebook
     public static readonly Refusal ConsultationMemberOnly = new("consultation.member-only", "只有咨询的本人可以这样做。", "Only the member who asked may do this.", 403);
     public static readonly Refusal ConsultationMoved = new("consultation.moved", "咨询人已转到其他组织，原来的咨询只能查看。", "The member has moved to another organisation. The old conversation can only be read.");
     public static readonly Refusal ConsultationFull = new("consultation.full", "这件咨询内容已满，请另开一件。", "This consultation is full; please open another.");
+
+    // Before and after a meeting, and its hall
+    public static readonly Refusal ExcuseLate = new("gathering.excuse-late", "会议已经开始，请联系负责人为你请假。", "The meeting has started. Ask an officer to excuse you.", 403);
+    public static readonly Refusal PlanOver = new("plan.over", "会议已经开始或已取消，不能再修改。", "The meeting has started or was called off, so its plan can't change.");
+    public static readonly Refusal PlanReason = new("plan.reason", "请写明原因，最多 200 个字。", "Give a reason of up to 200 characters.", 400);
+    public static readonly Refusal PlanTimes = new("plan.times", "可以每周或每月召开，共 2 到 26 次。", "A series has 2 to 26 meetings, weekly or monthly.", 400);
+    public static readonly Refusal PlanRepeated = new("plan.repeated", "这次会议已经属于一个系列。", "This meeting is already part of a series.");
+    public static readonly Refusal ProposalTitle = new("proposal.title", "请填写议题，最多 100 个字。", "Name the item in up to 100 characters.", 400);
+    public static readonly Refusal ProposalMembers = new("proposal.members", "只有受邀的党员可以建议议题。", "Only Party members who are invited can propose an item.", 403);
+    public static readonly Refusal ProposalTooMany = new("proposal.too-many", "你已有 5 条建议在等答复，请等答复后再提。", "Five of your proposals are waiting. Add more once they are answered.");
+    public static readonly Refusal ProposalDecided = new("proposal.decided", "这条建议已经答复过了。", "This proposal has already been answered.");
+    public static readonly Refusal PaperName = new("paper.name", "材料要有文件名，最多 120 个字。", "A paper needs a file name of up to 120 characters.", 400);
+    public static readonly Refusal PaperSize = new("paper.size", "每份材料不能超过 20 MB。", "A paper can be up to 20 MB.", 413);
+    public static readonly Refusal PaperFormat = new("paper.format", "只能上传 PDF、DOCX、XLSX、PPTX 或图片，且不能含宏或脚本。", "A paper must be a PDF, DOCX, XLSX, PPTX or picture, without macros or scripts.", 415);
+    public static readonly Refusal PaperTooMany = new("paper.too-many", "一次会议最多 20 份材料，每份最多 50 个版本。", "A meeting can have up to 20 papers, each with up to 50 versions.");
+    public static readonly Refusal PaperFinal = new("paper.final", "纪要已签署或会议没有召开，材料不能再改。", "Papers can't change once the minutes are signed or the meeting is called off.");
+    public static readonly Refusal HallPairing = new("hall.pairing", "配对码不对或已过期，请输入大屏上现在的 8 位数字。", "That pairing code is wrong or has expired. Enter the 8 digits on the screen.", 400);
+    public static readonly Refusal HallCode = new("hall.code", "签到码不对或已过期，请重新扫码，或输入大屏上的 6 位数字。", "That code is wrong or has expired. Scan again, or enter the 6 digits on the screen.", 400);
+    public static readonly Refusal HallTries = new("hall.tries", "输错的次数太多，请一分钟后再试。", "Too many wrong codes. Try again in a minute.", 429);
+    public static readonly Refusal HallPin = new("hall.pin", "只能把没有隐藏的文字消息放上大屏。", "Only a text message that is not hidden can be pinned.", 400);
+    public static readonly Refusal MinutesQuotes = new("minutes.quotes", "只有闪聚的纪要可以摘录发言，最多 5 条没有隐藏的文字消息。", "Only a flash gathering's minutes can quote messages: up to 5 texts that are not hidden.", 400);
+    public static readonly Refusal MinutesPublish = new("minutes.publish", "只能公开委员会已签署纪要中的决定。", "Only a decision from a committee's signed minutes can be published.");
+    public static readonly Refusal CatchUpClosed = new("catch-up.closed", "应到未到的党员可以在会后 30 天内补学一次。委员会会议和生活会不能补学。", "You can catch up once, within 30 days, on a meeting you were expected at and missed. Committee and life meetings are excluded.");
+    public static readonly Refusal CatchUpUnread = new("catch-up.unread", "请先打开已签署的纪要，以及每份材料和录音录像。", "First open the signed minutes and every paper and recording.");
+    public static readonly Refusal CatchUpText = new("catch-up.text", "体会至少要有 20 个不同的字，最多 2000 字。", "Write at least 20 different characters, and at most 2,000 in all.", 400);
+    public static readonly Refusal LogPrivate = new("log.private", "生活会的发言记录只有到会的人可以看。", "Only the people who attended can read the log of a life meeting.", 403);
+    public static readonly Refusal LogErased = new("log.erased", "发言记录已过保存期限并已删除，纪要仍然保留。", "The log was erased at the end of its retention period. The minutes are kept.");
+    public static readonly Refusal AppealLate = new("appeal.late", "消息隐藏已超过 30 天，不能再申诉。", "The message was hidden more than 30 days ago, so it is too late to appeal.");
+    public static readonly Refusal AppealAbove = new("appeal.above", "申诉超过 3 个工作日没有处理，已转由上级组织决定。", "This appeal waited more than 3 working days, so the level above decides it.", 403);
 
     // Minutes
     public static readonly Refusal MinutesNotClosed = new("minutes.not-closed", "闪聚结束后才能签署纪要。", "Minutes can be signed once the gathering is closed.");

@@ -1,6 +1,7 @@
 using Dapper;
 using Grains.Chats;
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Study;
 using Storage;
@@ -120,7 +121,7 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
             """, cancellation)).ToDictionary(static it => it.Item, static it => it.Body);
         var gatherings = (await database.Query<(string Id, string Topic, GatheringType Type, string Path, string Summoner, bool Mine)>($"""
             select g.id, g.topic, g.type, g.node_path as path, g.summoner, case when r.member is null then 0 else 1 end as mine
-            from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member} where g.id in {rooms}
+            from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member} where g.id in {rooms} and {MeetingLogs.IsReadableBy(by.Member)}
             """, cancellation)).Where(it => it.Mine || RosterScope.IsOpenTo(it.Type, it.Path, it.Summoner, by)).ToDictionary(static it => it.Id, static it => it.Topic);
         var entries = (await Entries($"m.seq = t.seq", ids, cancellation)).ToDictionary(static row => (row.Place, row.Seq));
         // Read after them, so that what is hidden or changed meanwhile does not slip through.

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Text;
 using Grains.VirtualBranches;

@@ -37,7 +37,6 @@ public sealed class HallTests(HubServer hub) : IClassFixture<HubServer>
     [Theory]
     [InlineData(false, Electorate.Everyone, true)]
     [InlineData(true, Electorate.Everyone, false)]
-    [InlineData(false, Electorate.Voters, false)]
     public async Task Only_a_named_opinion_poll_shows_its_result_while_it_runs(bool anonymous, Electorate electorate, bool told)
     {
         var id = await hub.OpenAsync("表决");

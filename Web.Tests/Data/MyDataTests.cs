@@ -21,6 +21,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
     private static readonly Dictionary<string, string> LeftOut = new()
     {
         ["posting_rules"] = "rules that an officer published for others: a document of the organisation",
+        ["flag"] = "no export may show who flagged a message, not even that person's own, which others may get to see",
         ["audit_before"] = "gone after the migration",
         ["study_text"] = "a text that officers published for others: a document of the organisation",
         ["message_policy"] = "a decision of an officer about what messages may say",

@@ -2,6 +2,7 @@ using System.Net;
 using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Inbox;
+using Grains.Plans;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
@@ -207,10 +208,9 @@ public sealed partial class PhoneTests
         .First(it => it.GetProperty("census").GetProperty("id").GetString() == census).GetProperty("new").GetBoolean();
 
     [Fact]
-    public async Task A_reminder_rings_twenty_minutes_before_a_planned_gathering_and_not_once_that_has_begun()
+    public async Task A_reminder_rings_fifty_minutes_before_a_planned_gathering_and_not_once_that_has_begun()
     {
         var (first, second) = (await PlanAsync(), await PlanAsync());
-        hub.Clock.Advance(TimeSpan.FromMinutes(30));
         await RemindAsync();
         await Database.Execute($"update inbox set next_at = null where place = {second}");
         Assert.Empty(await RoundAsync());
@@ -219,9 +219,9 @@ public sealed partial class PhoneTests
         var rung = await RoundAsync();
 
         Assert.Equal(Everybody, rung.Select(static it => it.User.ToLowerInvariant()).Order(StringComparer.Ordinal));
-        Assert.All(rung, it => Assert.EndsWith($"/room/{first}", it.Url, StringComparison.Ordinal));
+        Assert.All(rung, it => Assert.EndsWith($"/meeting/{first}", it.Url, StringComparison.Ordinal));
         await Database.Execute($"update inbox set next_at = {hub.Clock.Now()} where place = {second}");
-        hub.Clock.Advance(TimeSpan.FromMinutes(21));
+        hub.Clock.Advance(TimeSpan.FromMinutes(51));
         await hub.GrainFactory.GetGrain<IGatheringGrain>(second).Tick();
         Assert.Equal(Everybody.Length * 2, (await RoundAsync()).Count);
         Assert.Equal(["Now"], await Database.Query<string>($"select distinct i.urgency from inbox i join reach r on r.member = i.member and r.event = i.event where i.place = {second}"));

@@ -5,6 +5,7 @@ using Grains.Branches;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Members;
+using Grains.Minutes;
 using Grains.Operations;
 using Grains.Points;
 using Grains.Rules;
@@ -139,7 +140,7 @@ public sealed class FakeGathering(TimeProvider time) : IGatheringGrain, IGatheri
 
     public Task<SummonAnswer> Summon(Actor by, GatheringCharter charter, TimeSpan length, Proceedings? plan = null) => throw new NotSupportedException();
     public Task<RosterPage> Roster(int after, int count, Presence? only) => throw new NotSupportedException();
-    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason) => throw new NotSupportedException();
+    public Task<SignAnswer> Sign(Actor by, int version, string remarks, string? reason, MinutesRecord? record = null) => throw new NotSupportedException();
     public Task<VoteAnswer> Conduct(Actor by, VoteOrder order) => throw new NotSupportedException();
     public Task<MeetingVotes?> Votes(Actor by) => throw new NotSupportedException();
     public Task<VoteNames?> VoteNames(Actor by, string vote) => throw new NotSupportedException();

@@ -11,6 +11,7 @@ using Grains.Rules;
 using Grains.Study;
 using Web.Api;
 using Web.Gatherings;
+using Web.Halls;
 using Web.Live;
 using Web.Live.Connections;
 using Web.Live.Rooms;
@@ -134,9 +135,9 @@ public sealed class GoldenTests
         ["answer-done"] = static () => Answer(new Done()),
         ["hall"] = static () => JsonSerializer.Serialize(
             new HallView(
-                "第一支部", GatheringType.Flash, "旺季夜班", GatheringState.Open, At, At, new HallSeats(10, 3, 1),
+                "g-1", "第一支部", GatheringType.Flash, "旺季夜班", GatheringState.Open, At, At, At, ["讨论"], 1, new HallSeats(10, 4, 3, 1), null,
                 HallSpeaker.Of(new Speaker("m-2", "李二", At, EndsAt: 1_767_225_720_000)),
-                HallPoll.Of(new PollState(new(2, EntryKind.PollOpened, At, "m-1", "王一", Value: 9, Poll: Poll), 4, [3, 1], Closed: true))),
+                HallPoll.Of(new PollState(new(2, EntryKind.PollOpened, At, "m-1", "王一", Value: 9, Poll: Poll), 4, [3, 1], Closed: true)), null, null, "827410"),
             ApiJson.Options),
     };
 

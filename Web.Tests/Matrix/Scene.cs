@@ -6,6 +6,7 @@ using Grains.Declarations;
 using Grains.Gatherings;
 using Grains.Media;
 using Grains.Months;
+using Grains.Plans;
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,6 +25,8 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public LessonScene Lessons { get; init; } = new();
     public TrainingScene Training { get; init; } = TrainingScene.None;
     public VoteScene Votes { get; init; } = new();
+    public string Paper { get; init; } = "p-none";
+
     public string Card { get; init; } = "c-none";
     public string Declaration { get; init; } = "d-none";
     public string Correction { get; init; } = "k-none";
@@ -108,6 +111,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Lessons = await LessonScene.SetAsync(hub, Speaks),
             Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
+            Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",
             Correction = Speaks("/corrections") ? await FileAsync(hub, Speaks("/corrections/{id}/line"), Speaks("/corrections/{id}/hours")) : "k-none",
@@ -116,6 +120,13 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         };
 
         bool Speaks(string of) => row?.Contains(of, StringComparison.Ordinal) ?? true;
+    }
+
+    private static async Task<string> AddPaperAsync(HubServer hub, string gathering)
+    {
+        var papers = hub.Services.GetRequiredService<MeetingPapers>();
+        Assert.Null(await papers.Add(await hub.ActorAsync(Tenant.Officer), gathering, Moves.Request(), null, "议程.png", new MemoryStream(Pictures.Png(4, 4))));
+        return (await papers.Of(gathering))[0].Media;
     }
 
     private static async Task<long> FlagAsync(HubServer hub)

@@ -23,7 +23,7 @@ public sealed class FlagReader(LogQueries log, Looks looks) : IFeature
             return Answers.Refused(officer is null ? Rulebook.NotFound : Rulebook.OfficerOnly);
         }
 
-        var view = new FlagsView(await log.Flags(place, cancellation), await log.Appeals(place, by.Member, cancellation), "");
+        var view = new FlagsView(await log.Flags(place, by.Member, cancellation), await log.Appeals(place, by.Member, cancellation), "");
         var version = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8));
         return version == known ? Results.NoContent()
             : await looks.NoteAsync(by.Member, MessageActions.ReadFlags, place, "") is { } refusal ? Answers.Refused(refusal)

@@ -102,7 +102,7 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
     private static Entrance? EntranceOf(GatheringSummary summary, Actor actor, RosterPlace? row)
     {
         var officer = RosterScope.IsOfficer(summary.Charter, actor);
-        var expected = row?.Expected ?? (summary.Terms.State == GatheringState.Planned ? RosterScope.Covers(summary.Charter, actor) : null);
+        var expected = row?.Expected ?? (summary.Terms.OpenedAt is null ? RosterScope.Covers(summary.Charter, actor) : null);
         return expected is not null || actor.Member == summary.Terms.Proceedings.Recorder?.Member
             || RosterScope.IsOpenTo(summary.Charter.Type, summary.Charter.NodePath, summary.Charter.Summoner, actor)
             ? new Entrance(summary, actor, officer, expected is { } counts ? new OwnPlace(counts, row?.Presence ?? Presence.Absent, row?.Inside ?? false) : null)

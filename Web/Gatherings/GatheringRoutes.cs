@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
@@ -32,17 +33,6 @@ public sealed class GatheringRoutes : IRoutes
         api.MapGet("/gatherings/{id}/flags", Flags).Produces<FlagsView>().Produces(StatusCodes.Status204NoContent, typeof(void));
         api.MapGet("/gatherings/{id}/polls", Polls);
         api.MapGet("/gatherings/{id}/polls/{poll}/ballots", Ballots);
-        api.MapGet("/gatherings/{id}/minutes", Minutes);
-        api.MapPost("/gatherings/{id}/minutes", Sign);
-        api.MapPost("/gatherings/{id}/time", async Task<Answer> (TimeRequest asked, Entrance? entrance, IGrainFactory grains, WebSettings settings) =>
-            entrance is null ? Rulebook.NotFound
-            : !Moments.Is(asked.OpensAt) ? Rulebook.OpensAtPast
-            : Answers.Done((await grains.GetGrain<IGatheringGrain>(entrance.Id).Submit(
-                settings.Node, [new Reschedule(entrance.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt))]))[0].Refusal));
-        api.MapPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, IGrainFactory grains, WebSettings settings) =>
-            Excuse(entrance, actor => new ExcuseMember(actor, actor.Member, asked.Reason ?? ""), grains, settings));
-        api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, IGrainFactory grains, WebSettings settings) =>
-            Excuse(entrance, static actor => new WithdrawExcuse(actor, actor.Member), grains, settings));
     }
 
     private static async Task<Answer<BriefView>> Read(Entrance? entrance, GatheringDoor door, LogQueries log, CancellationToken cancellation)
@@ -67,7 +57,7 @@ public sealed class GatheringRoutes : IRoutes
     }
 
     private static async Task<Answer<LogView>> Log(
-        Entrance? entrance, IGatheringStore store, LogQueries log, long after = 0, int count = LogPage, CancellationToken cancellation = default)
+        Entrance? entrance, IGatheringStore store, LogQueries log, MeetingLogs logs, long after = 0, int count = LogPage, CancellationToken cancellation = default)
     {
         if (after < 0 || count is < 1 or > LogPageMost)
         {
@@ -79,6 +69,11 @@ public sealed class GatheringRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
+        if (await logs.Ask(entrance.Id, entrance.Actor.Member) is { } refusal)
+        {
+            return refusal;
+        }
+
         var entries = await store.Entries(entrance.Id, after, count, cancellation);
         // Read after the page, so that what is hidden or changed meanwhile does not slip through.
         var retractions = await log.About(entrance.Id, entries, cancellation);
@@ -87,7 +82,7 @@ public sealed class GatheringRoutes : IRoutes
     }
 
     /// <summary>What a message said before it was changed: for its author and the officers, and for nobody once it is hidden.</summary>
-    private static async Task<Answer<VersionsView>> Versions(long seq, Entrance? entrance, LogQueries log, CancellationToken cancellation)
+    private static async Task<Answer<VersionsView>> Versions(long seq, Entrance? entrance, LogQueries log, MeetingLogs logs, CancellationToken cancellation)
     {
         if (entrance is null || await log.One(entrance.Id, seq, cancellation) is not { Kind: EntryKind.Message } message)
         {
@@ -100,7 +95,7 @@ public sealed class GatheringRoutes : IRoutes
         }
 
         var (hidden, edits) = await log.Edits(entrance.Id, seq, cancellation);
-        return hidden ? Rulebook.NotFound : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
+        return hidden || await logs.Ask(entrance.Id, entrance.Actor.Member) is not null ? Rulebook.NotFound : new VersionsView([.. edits.Prepend(message).Select(static e => new VersionView(e.Text ?? "", e.At))]);
     }
 
     /// <summary>For officers; each look is on record.</summary>
@@ -157,35 +152,4 @@ public sealed class GatheringRoutes : IRoutes
         return await looks.NoteAsync(entrance.Actor.Member, PollActions.Look, entrance.Id, $"{opened.Opened.Seq}") is { } refusal ? refusal
             : new BallotsView(await rosters.Cover(await log.Ballots(entrance.Id, opened, cancellation), entrance, cancellation));
     }
-
-    /// <summary>Signed versions for all of its roster, the draft for officers.</summary>
-    private static async Task<Answer<MinutesListView>> Minutes(Entrance? entrance, LogQueries log, CancellationToken cancellation)
-    {
-        if (entrance is null)
-        {
-            return Rulebook.NotFound;
-        }
-
-        var versions = (await log.Minutes(entrance.Id, cancellation)).Where(version => entrance.Officer || version.SignedBy is not null);
-        return new MinutesListView([.. versions.Reverse().Select(MinutesView.Of)]);
-    }
-
-    private static async Task<Answer<MinutesView>> Sign(SignRequest asked, Entrance? entrance, IGrainFactory grains)
-    {
-        if (entrance is not { Officer: true })
-        {
-            return entrance is null ? Rulebook.NotFound : Rulebook.OfficerOnly;
-        }
-
-        var answer = await grains.GetGrain<IGatheringGrain>(entrance.Id).Sign(entrance.Actor, asked.Version, asked.Remarks ?? "", asked.Reason);
-        return answer is { Refusal: null, Minutes: { } signed }
-            ? MinutesView.Of(signed)
-            : answer.Refusal ?? Rulebook.Unavailable;
-    }
-
-    /// <summary>请假 for oneself, before entering, and taking it back.</summary>
-    private static async Task<Answer> Excuse(Entrance? entrance, Func<Actor, RoomCommand> command, IGrainFactory grains, WebSettings settings) =>
-        entrance is null ? Rulebook.NotFound
-        : entrance.Place is null ? Rulebook.ExcuseNotExpected
-        : Answers.Done((await grains.GetGrain<IGatheringGrain>(entrance.Id).Submit(settings.Node, [command(entrance.Actor)]))[0].Refusal);
 }

@@ -7,21 +7,12 @@ namespace Web.Gatherings;
 
 /// <summary>A summons. <paramref name="Id"/> is the caller's own, so that a retry opens the gathering once.</summary>
 /// <param name="Minutes">Length, 5–240; 30 where absent.</param>
-/// <param name="OpensAt">Unix milliseconds, up to 30 days ahead; now where absent.</param>
+/// <param name="OpensAt">Unix milliseconds, up to 180 days ahead; now where absent.</param>
 /// <param name="Emergency">Why phones ring in people's quiet hours, too. It is put on record.</param>
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
 public sealed record SummonRequest(
     string? Id, string? Node, bool Subtree, GatheringType? Type, string? Topic, [Optional] bool Activists, [Optional] int? Minutes, [Optional] long? OpensAt,
     [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null, AgendaItem[]? Agenda = null, string? Recorder = null);
-
-/// <summary>When a planned gathering opens instead, in Unix milliseconds.</summary>
-public sealed record TimeRequest(long OpensAt);
-
-/// <summary>请假 for oneself, with a reason of at most 200 code points.</summary>
-public sealed record ExcuseRequest(string? Reason);
-
-/// <summary>Signs the draft, or amends where there is a reason (≤200 code points).</summary>
-public sealed record SignRequest(int Version, string? Remarks, [Optional] string? Reason);
 
 /// <summary>A gathering on a list: the protocol's <c>Brief</c>, which <see cref="BriefJson"/> writes to the live hub.</summary>
 public sealed record BriefView(
@@ -102,22 +93,5 @@ public sealed record RosterLineView(
             line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible, line.Granted ? true : null, status.Presence,
             status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null,
             line.OnSite ? true : null);
-    }
-}
-
-/// <summary>All versions of a gathering's minutes, newest first.</summary>
-public sealed record MinutesListView(MinutesView[] Versions);
-
-/// <summary>One version of the minutes; unsigned while <paramref name="SignedBy"/> is absent.</summary>
-public sealed record MinutesView(
-    int Version, DateTimeOffset At, Counts Counts, DateTimeOffset OpenedAt, DateTimeOffset ClosedAt, string[] Decisions,
-    string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason)
-{
-    public static MinutesView Of(MinutesVersion version)
-    {
-        var body = version.Body;
-        return new MinutesView(
-            version.Version, version.At, body.Counts, body.OpenedAt, body.ClosedAt, body.Decisions,
-            body.Remarks, version.SignedByName, version.SignedAt, version.Reason);
     }
 }

@@ -1,5 +1,6 @@
 using Grains.Accounts;
 using Grains.Gatherings;
+using Grains.Halls;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -92,9 +93,9 @@ public sealed class GuestRoutes : IRoutes
         _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
     };
 
-    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, RelayDirectory rooms)
+    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, HallCodes hall, RelayDirectory rooms)
     {
-        if (asked.Code is not { } code || !await guests.IsLink(id, code))
+        if (asked.Code is not { } code || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context))))
         {
             return Rulebook.GuestCode;
         }

@@ -70,11 +70,12 @@ public sealed class RosterReader(
         }
 
         var withheld = await Withheld([.. page.Lines.Select(static status => status.Line.Member)], entrance, cancellation);
+        var readsReasons = RosterScope.KeepsAttendance(entrance.Gathering.Charter, entrance.Actor);
         return page with
         {
             Lines = Array.ConvertAll(page.Lines, status => withheld.Contains(status.Line.Member)
                 ? status with { Line = status.Line with { Member = "", Name = "" }, Reason = null }
-                : status),
+                : status with { Reason = readsReasons ? status.Reason : null }),
         };
     }
 

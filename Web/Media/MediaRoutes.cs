@@ -1,6 +1,7 @@
 using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Media;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
@@ -24,10 +25,10 @@ public sealed class MediaRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost("/media", Upload).Takes<MediaForm>("multipart/form-data").Produces<MediaView>(StatusCodes.Status201Created);
-        api.MapGet("/media/{id}", (string id, HttpContext context, PictureGate gate, MediaStore media, CancellationToken cancellation) =>
-            Serve(id, thumb: false, context, gate, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapGet("/media/{id}/thumb", (string id, HttpContext context, PictureGate gate, MediaStore media, CancellationToken cancellation) =>
-            Serve(id, thumb: true, context, gate, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet("/media/{id}", (string id, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation) =>
+            Serve(id, thumb: false, context, gate, media, catchUps, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet("/media/{id}/thumb", (string id, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation) =>
+            Serve(id, thumb: true, context, gate, media, catchUps, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
     }
 
     private static async Task<IResult> Upload(
@@ -125,8 +126,20 @@ public sealed class MediaRoutes : IRoutes
     }
 
     private static async Task<IResult> Serve(
-        string id, bool thumb, HttpContext context, PictureGate gate, MediaStore media, CancellationToken cancellation) =>
-        await gate.FindAsync(id, thumb, context.User.Member(), cancellation) is { } row ? await Serve(row, context, media, cancellation) : Answers.Refused(Rulebook.NotFound);
+        string id, bool thumb, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation)
+    {
+        if (await gate.FindAsync(id, thumb, context.User.Member(), cancellation) is not { } row)
+        {
+            return Answers.Refused(Rulebook.NotFound);
+        }
+
+        if (row is { Purpose: MediaPurpose.Voice or MediaPurpose.Video, Gathering: { } gathering })
+        {
+            await catchUps.Opened(gathering, context.User.Member(), id);
+        }
+
+        return await Serve(row, context, media, cancellation);
+    }
 
     /// <summary>Sends an upload that the caller is known to be allowed to see.</summary>
     internal static async Task<IResult> Serve(MediaRow row, HttpContext context, MediaStore media, CancellationToken cancellation)

@@ -2,6 +2,7 @@ using Grains.Chats;
 using Grains.Consultations;
 using Grains.Gatherings;
 using Grains.Media;
+using Grains.Minutes;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Study;
@@ -16,7 +17,7 @@ namespace Web.Media;
 /// <summary>Who may put a picture into a gathering, a consultation or a dossier and who may see one.</summary>
 public sealed class PictureGate(
     GatheringDoor door, ConsultationQueries consultations, TransferQueries transfers, IOrganisationStore organisation, MediaStore media,
-    LogQueries log, Reflections reflections, StudyPictures illustrations, ChatQueries chats, TimeProvider clock) : IFeature
+    LogQueries log, Reflections reflections, StudyPictures illustrations, ChatQueries chats, MeetingLogs logs, TimeProvider clock) : IFeature
 {
     /// <summary>Null: the member may speak there now. Someone the roster does not cover is told that it is not there.</summary>
     public async Task<Refusal?> AskUploadAsync(string gathering, string member, CancellationToken cancellation)
@@ -121,6 +122,7 @@ public sealed class PictureGate(
         { Gathering: { } chat } when Chat.Is(chat) => await MaySeeInChatAsync(row, chat, member, cancellation),
         // What is hidden is shown to those alone who may judge it.
         { Gathering: { } gathering } => await door.Open(gathering, member, cancellation) is { } entrance
+            && await logs.Ask(gathering, member) is null
             && (entrance.Officer || !await log.IsHidden(gathering, row.Owner, row.Id, cancellation)),
         { Consultation: { } consultation } => await IsPartyAsync(consultation, member, cancellation),
         { Transfer: { } transfer } => await TransferAsync(transfer, member, cancellation) is not null,

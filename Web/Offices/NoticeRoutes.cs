@@ -3,6 +3,7 @@ using Grains.Development;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
+using Grains.Plans;
 using Grains.Rules;
 using Grains.Suggestions;
 using Grains.Time;
@@ -25,7 +26,7 @@ public sealed class NoticeRoutes : IRoutes
 
     private static async Task<Answer<NoticesView>> Read(
         Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
-        Admissions admissions, VoteQueries votes,
+        Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals,
         TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
@@ -41,7 +42,8 @@ public sealed class NoticeRoutes : IRoutes
             .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
                 new NoticeView(NoticeKind.SuggestionAnswered, it.Id, "", "", it.AnsweredAt!.Value) { Name = it.OwnerName }),
             .. (await corrections.AnsweredDisputes(member, since, cancellation)).Select(static it =>
-                new NoticeView(NoticeKind.DisputeAnswered, it.Id, "", "", DateTimeOffset.FromUnixTimeMilliseconds(it.DecidedAt!.Value)) { Name = it.DecidedBy, Why = it.Answer }),
+                new NoticeView(it.Meeting is null ? NoticeKind.DisputeAnswered : NoticeKind.MarkAnswered, it.Meeting is null ? it.Id : $"{it.About}/{it.Id}",
+                    "", "", DateTimeOffset.FromUnixTimeMilliseconds(it.DecidedAt!.Value)) { Name = it.DecidedBy, Why = it.Answer, Title = it.Meeting }),
             .. (await notices.Terms(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
@@ -50,6 +52,10 @@ public sealed class NoticeRoutes : IRoutes
                 new NoticeView(it.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved, it.Id, "", it.NodeName, it.DecidedAt!.Value)),
             .. (await votes.ToConfirm(member, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Count, it.Gathering, "", "", it.At) { Title = it.Vote.Title }),
+            .. (await plans.Notices(member, clock.Now(), cancellation)).Select(static it =>
+                new NoticeView(it.CancelReason is null ? NoticeKind.Invited : NoticeKind.Cancelled, it.Id, "", "", it.At) { Title = it.Topic, OpensAt = it.OpensAt, Why = it.CancelReason }),
+            .. (await proposals.Answered(member, since)).Select(static it =>
+                new NoticeView(NoticeKind.ProposalAnswered, $"{it.Gathering}/{it.Id}", "", "", it.DecidedAt!.Value) { Title = it.Title }),
             .. (await notices.Codes(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Code, $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.Devices(member, since, cancellation)).Select(static it =>
@@ -102,6 +108,10 @@ public enum NoticeKind
     BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered, DisputeAnswered,
     /// <summary>A notice was put on top of a chat.</summary>
     Announcement,
+    Invited,
+    Cancelled,
+    ProposalAnswered,
+    MarkAnswered,
     /// <summary>A gathering opens soon.</summary>
     Meeting,
     /// <summary>A planned gathering has a new time.</summary>

@@ -26,7 +26,7 @@ const tags = { open: 'ink', applied: 'pine', refused: 'ochre', withdrawn: '' } a
       <dt>{{ t('data.desk.was') }}</dt>
       <dd>{{ was(item) }}</dd>
       <template v-if="item.wanted">
-        <dt>{{ t(item.about ? 'data.desk.now' : 'data.desk.wanted') }}</dt>
+        <dt>{{ t(item.about && !item.meeting ? 'data.desk.now' : 'data.desk.wanted') }}</dt>
         <dd>
           <strong>{{ value(item.field, item.wanted) }}</strong>
         </dd>

@@ -51,16 +51,16 @@ export function useDataWords() {
     return said === it && (ID.test(it) || it === '-') ? '' : said
   }
 
-  const value = (field: string, value: string) =>
-    field === 'category' || field === 'relation'
-      ? term(field, lower(value))
-      : field === 'joined'
-        ? // A date stays on one line.
-          [...date(value)].join('\u2060')
-        : value
+  function value(field: string, value: string): string {
+    if (field === 'attendance') return t(`data.marks.${lower(value)}`)
+    if (field === 'category' || field === 'relation') return term(field, lower(value))
+    // A date stays on one line.
+    return field === 'joined' ? [...date(value)].join('\u2060') : value
+  }
 
   /** What is to be put right; of a figure with its month. */
   function field(it: Correction): string {
+    if (it.meeting) return t('data.attendanceAt', { title: it.meeting })
     if (it.field === 'hours') {
       const [year, kind = ''] = it.about.split('/')
       return t('training.hours.figure', { year, kind: t(`training.kinds.${lower(kind)}`) })

@@ -39,7 +39,7 @@ onMounted(load)
         </summary>
         <ul class="list">
           <li v-for="line in lines" :key="line.gathering">
-            <RouterLink class="topic" :to="`/room/${line.gathering}`">{{ line.topic }}</RouterLink>
+            <RouterLink class="topic" :to="`/minutes/${line.gathering}`">{{ line.topic }}</RouterLink>
             <p class="small quiet">
               {{ day(line.openedAt) }} · {{ term('presence', line.presence) }}
               <template v-if="line.presence === 'present'">

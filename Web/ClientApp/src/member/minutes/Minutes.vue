@@ -1,32 +1,32 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { ref, watch } from 'vue'
+import { useRouter } from 'vue-router'
+import Pending from '@/member/training/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
-import { refusalOf } from '@/shared/api/refusal'
-import type { Brief, Refusal } from '@/shared/api/wire'
-import Loading from '@/shared/components/Loading.vue'
-import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useEvent } from '@/shared/live/useEvent'
+import { useLoaded } from '@/shared/pages/useLoaded'
 import MinutesPanel from './MinutesPanel.vue'
+import OwnMark from './OwnMark.vue'
 
 const props = defineProps<{ id: string }>()
+/** The built-in browsers of these apps have `window.print`, but it does nothing. */
+const IN_APP = /MicroMessenger|wxwork|DingTalk|Lark|Feishu|AlipayClient|\bQQ\/|; wv\)/i
 const { t } = useFormat()
-const brief = shallowRef<Brief>()
-const refusal = ref<Refusal>()
-const print = () => window.print()
+const router = useRouter()
+const { data: brief, refusal, load } = useLoaded(() => readGathering(props.id))
+const cannotPrint = ref(false)
 
-async function load() {
-  try {
-    brief.value = await readGathering(props.id)
-    refusal.value = undefined
-  } catch (error) {
-    refusal.value = refusalOf(error)
-  }
+function print() {
+  cannotPrint.value = !window.print || IN_APP.test(navigator.userAgent)
+  if (!cannotPrint.value) window.print()
 }
-onMounted(load)
-useEvent('news', (news) => {
-  if (news.gathering.id === props.id) brief.value = news.gathering
-})
+
+useEvent('news', (news) => news.gathering.id === props.id && void load())
+watch(
+  brief,
+  (it) => (it?.state === 'cancelled' || it?.state === 'notHeld') && router.replace(`/meeting/${props.id}`),
+)
 </script>
 
 <template>
@@ -40,9 +40,11 @@ useEvent('news', (news) => {
         </button>
       </template>
     </header>
-    <MinutesPanel v-if="brief" :key="brief.state" :brief="brief" />
-    <StateBlock v-else-if="refusal" :refusal="refusal" retry @retry="load" />
-    <Loading v-else :rows="6" />
+    <p v-if="cannotPrint" class="card" role="alert">{{ t('minutes.useBrowser') }}</p>
+    <template v-if="brief"
+      ><MinutesPanel :brief="brief" /><OwnMark :key="brief.state" :brief="brief"
+    /></template>
+    <Pending v-else :refusal="refusal" @retry="load" />
   </div>
 </template>
 
@@ -51,15 +53,6 @@ h1 {
   flex: 1;
 }
 .page {
-  max-width: 760px;
-}
-@media print {
-  .page {
-    max-width: none;
-    padding: 0;
-  }
-  header {
-    display: none;
-  }
+  max-width: 840px;
 }
 </style>

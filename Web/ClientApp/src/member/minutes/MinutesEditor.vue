@@ -1,21 +1,32 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { signMinutes } from '@/shared/api/gatherings'
-import { LIMITS, type Minutes } from '@/shared/api/wire'
+import { post } from '@/shared/api/http'
+import { LIMITS, type Brief, type Minutes } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import PickMessages from './PickMessages.vue'
 
 /** Signs a draft, or amends what is signed: an amendment names its reason and becomes a version of its own. */
-const props = defineProps<{ gathering: string; minutes: Minutes }>()
+const props = defineProps<{ brief: Brief; minutes: Minutes }>()
 const emit = defineEmits<{ saved: [] }>()
 const { t } = useFormat()
 const signed = computed(() => !!props.minutes.signedAt)
 const remarks = ref(props.minutes.remarks)
+const messages = ref(props.minutes.quotes.map((it) => it.seq))
 const asking = ref(false)
 const open = ref(!signed.value)
 
 async function save(reason: string) {
-  await signMinutes(props.gathering, props.minutes.version, remarks.value.trim(), reason || undefined)
+  await post(
+    '/api/gatherings/{id}/minutes',
+    {
+      version: props.minutes.version,
+      remarks: remarks.value.trim(),
+      reason: reason || undefined,
+      messages: messages.value,
+    },
+    { id: props.brief.id },
+  )
   emit('saved')
 }
 </script>
@@ -37,6 +48,7 @@ async function save(reason: string) {
           data-testid="minutes-remarks"
         />
       </div>
+      <PickMessages v-if="brief.type === 'flash'" v-model="messages" :gathering="brief.id" />
       <button type="button" class="button primary wide" data-testid="minutes-sign" @click="asking = true">
         {{ t(signed ? 'minutes.edit.amendSubmit' : 'minutes.edit.sign') }}
       </button>

@@ -5,6 +5,7 @@ import { readNotices, type NoticeLine } from './api'
 import { useFormat } from '@/shared/format/useFormat'
 import { useWords } from '@/shared/i18n'
 import { talkPath } from '@/shared/live/ids'
+import { useEvent } from '@/shared/live/useEvent'
 import { useLiveRead } from '@/shared/live/useNotice'
 import { useSaved } from '@/member/now/saved'
 
@@ -25,13 +26,14 @@ const load = () =>
     })
     .catch(() => undefined)
 const placeOf = (it: NoticeLine) => it.id.split('/')[0]!
+const meetingPath = (it: NoticeLine) => `/meeting/${placeOf(it)}`
 /** Where a line leads: to what was said, not only to the place. */
 const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
   answer: (it) => talkPath(it.id),
   mention: (it) => talkPath(it.id),
   announcement: (it) => talkPath(it.id),
-  meeting: (it) => talkPath(it.id),
-  moved: (it) => talkPath(it.id),
+  meeting: meetingPath,
+  moved: meetingPath,
   training: (it) => `/study/${it.training === 'visitCancelled' ? 'bases' : 'classes'}/${placeOf(it)}`,
   census: () => '/',
   late: (it) => `/ask/${it.id}`,
@@ -40,6 +42,10 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
 /** The same for lines that are marked as read together, not place by place. */
 const links: typeof paths = {
   ...paths,
+  invited: meetingPath,
+  cancelled: meetingPath,
+  proposalAnswered: meetingPath,
+  markAnswered: (it) => `/minutes/${placeOf(it)}`,
   hidden: (it) => talkPath(placeOf(it)),
   approved: () => '/me/rights',
   notApproved: () => '/me/rights',
@@ -65,9 +71,19 @@ const look = () => void tell().catch(() => undefined)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
 useLiveRead(
-  ['me', 'moderation', 'answered', 'lesson', 'suggestion', 'training', 'correction'],
+  ['me', 'moderation', 'plan', 'answered', 'lesson', 'suggestion', 'training', 'correction'],
   () => void load(),
 )
+
+// Thousands hear of a plan in the same moment, and a series comes as many events.
+const SPREAD_MS = 1_200
+let spread: ReturnType<typeof setTimeout> | undefined
+useEvent('news', ({ gathering }) => {
+  if (gathering.state !== 'planned' && gathering.state !== 'cancelled') return
+  clearTimeout(spread)
+  spread = setTimeout(load, Math.random() * SPREAD_MS)
+})
+onUnmounted(() => clearTimeout(spread))
 
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')

@@ -14,7 +14,6 @@ import { useStudy } from '@/shared/stores/study'
 import { DuesCard } from '@/member/dues/lazy'
 import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
-import ExcuseButton from './ExcuseButton.vue'
 import RecentRow from './RecentRow.vue'
 import { useSaved } from './saved'
 import Sessions from './Sessions.vue'
@@ -52,8 +51,15 @@ const lineOf = (it: Brief) =>
     term('type', it.type),
     ...(it.mine?.presence === 'excused' ? [t('now.excused')] : []),
   ].join(t('waiting.comma'))
+/** A series takes one line. Its page lists the other dates. */
+const isNextOfItsSeries = (it: Brief, index: number, all: Brief[]) =>
+  all.findIndex((other) => other.node === it.node && other.type === it.type && other.topic === it.topic) ===
+  index
 const later = computed(() =>
-  topicsFirst(view.value?.planned.slice(view.value.live.length ? 0 : 1) ?? [], study.week?.interests ?? []),
+  topicsFirst(
+    view.value?.planned.filter(isNextOfItsSeries).slice(view.value.live.length ? 0 : 1) ?? [],
+    study.week?.interests ?? [],
+  ),
 )
 const recent = computed(() =>
   (view.value?.recent ?? []).filter(
@@ -149,10 +155,10 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
           :key="brief.id"
           :what="brief.topic"
           :line="lineOf(brief)"
+          :to="`/meeting/${brief.id}`"
+          :act="t('now.read')"
           data-testid="now-later"
-        >
-          <ExcuseButton v-if="brief.mine?.expected" class="soft slim" :brief="brief" @changed="now.put" />
-        </ConcernRow>
+        />
       </ul>
       <section v-if="recent.length" class="stack">
         <h2>{{ t('now.recent') }}</h2>

@@ -39,6 +39,9 @@ const hall = computed<Hall | undefined>(() => {
         }}</span>
       </Countdown>
     </template>
+    <RouterLink class="button soft" :to="`/meeting/${brief.id}`" data-testid="now-invitation">{{
+      t('now.invitation')
+    }}</RouterLink>
     <template v-if="brief.mine?.expected">
       <p v-if="brief.mine.presence !== 'excused'" class="quiet small">{{ t('now.defaultCan') }}</p>
       <ExcuseButton :brief="brief" @changed="emit('changed', $event)" />

@@ -6,6 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ brief: Brief }>()
 const { t, term, day } = useFormat()
 const mine = computed(() => {
+  if (props.brief.state === 'notHeld') return term('state', 'notHeld')
   if (!props.brief.mine?.expected) return undefined
   const { presence } = props.brief.mine
   return presence === 'present'
@@ -30,6 +31,7 @@ const toSign = computed(() => props.brief.mine?.officer && props.brief.state ===
       </p>
     </div>
     <RouterLink
+      v-if="brief.state !== 'notHeld'"
       class="link"
       :to="toSign ? `/console/${brief.id}` : `/minutes/${brief.id}`"
       data-testid="now-recent-minutes"

@@ -7,6 +7,7 @@ const words: typeof zh = {
   enter: 'Take your seat',
   back: 'Back to the room',
   console: 'Console',
+  invitation: 'See the agenda and reply',
   startsIn: 'starts in {t}',
   starting: 'about to start',
   can: 'Can come',

@@ -5,6 +5,7 @@ export default {
   enter: '入座',
   back: '回到会场',
   console: '主持台',
+  invitation: '看议程并回复',
   startsIn: '{t} 后开始',
   starting: '即将开始',
   can: '能来',

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import { EMOJI, LIMITS, type Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -149,6 +150,15 @@ async function attempt(work: () => Promise<unknown>) {
       {{ $t('room.suggest') }}
     </button>
     <template v-if="officer">
+      <button
+        v-if="room.isOpen.value && message.text && !isChat(room.id)"
+        type="button"
+        class="button wide"
+        data-testid="action-pin"
+        @click="attempt(() => post('/api/gatherings/{id}/pin', { seq: message.seq }, { id: room.id }))"
+      >
+        {{ $t('room.pin') }}
+      </button>
       <button type="button" class="button wide" data-testid="action-hide" @click="hiding = true">
         {{ $t('room.hide') }}
       </button>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import Papers from '@/member/plans/Papers.vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import Avatar from '@/shared/components/Avatar.vue'
@@ -82,6 +83,10 @@ async function run(method: string, argument: unknown) {
         </button>
       </p>
     </section>
+    <p v-if="isOpen && seat?.expected">
+      <RouterLink class="link small" :to="`/check-in/${room.id}`">{{ t('room.checkIn') }}</RouterLink>
+    </p>
+    <Papers :gathering="room.id" />
   </div>
 </template>
 

@@ -13,7 +13,10 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ gathering: string; voice?: boolean }>()
 const emit = defineEmits<{ close: []; done: [clip: Clip] }>()
 const { t } = useFormat()
-const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(LIMITS.clipSeconds, LIMITS.videoSeconds)
+const { kind, running, made, seconds, fault, start, take, drop } = useRecorder(
+  LIMITS.clipSeconds,
+  LIMITS.videoSeconds,
+)
 /** The hub takes only videos that play on every phone. If this browser cannot record them, the phone's camera can. */
 const needsCamera = !props.voice && !recordsPortably('video')
 const KINDS = props.voice || needsCamera ? (['voice'] as const) : (['voice', 'video'] as const)
@@ -21,7 +24,8 @@ const progress = ref<number>()
 const refusal = ref<Refusal>()
 const camera = ref<HTMLInputElement>()
 const tooBig = computed(
-  () => !!made.value && made.value.blob.size > (kind.value === 'voice' ? LIMITS.voiceBytes : LIMITS.videoBytes),
+  () =>
+    !!made.value && made.value.blob.size > (kind.value === 'voice' ? LIMITS.voiceBytes : LIMITS.videoBytes),
 )
 watch(made, () => (refusal.value = progress.value = undefined))
 
@@ -50,7 +54,9 @@ async function send() {
 
 <template>
   <Sheet :title="t('room.record')" @close="emit('close')">
-    <p class="small quiet">{{ t(voice ? 'room.recordHint' : 'room.recordHintVideo', { n: LIMITS.clipSeconds }) }}</p>
+    <p class="small quiet">
+      {{ t(voice ? 'room.recordHint' : 'room.recordHintVideo', { n: LIMITS.clipSeconds }) }}
+    </p>
     <template v-if="running">
       <video
         v-if="kind === 'video'"

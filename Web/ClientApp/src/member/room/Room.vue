@@ -55,7 +55,13 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
       :refusal="room.refusal.value"
       retry
       @retry="room.session.join(true)"
-    />
+      ><RouterLink
+        v-if="room.refusal.value?.rule !== 'request.not-found'"
+        class="link"
+        :to="`/meeting/${id}`"
+        >{{ $t('room.invitation') }}</RouterLink
+      ></StateBlock
+    >
     <div v-else-if="!brief" class="panes">
       <aside v-if="panes"><Loading as="hall" /></aside>
       <div class="middle"><Loading :rows="6" /></div>

@@ -9,7 +9,7 @@ import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
 
-const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
+export const VOTING_KINDS = ['branchMeeting', 'branchCommittee', 'partyCommittee']
 
 /** A room on a screen. The log is no reactive object: `version` moves at most once a frame, however many entries came. */
 export function useRoom(id: string, watching = false) {

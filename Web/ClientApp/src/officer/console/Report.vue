@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { exportPath } from '@/shared/api/gatherings'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -17,6 +17,7 @@ import type { ConsoleView } from './useConsole'
 /** What follows the gathering: the minutes to sign, and how it went in figures. */
 const props = defineProps<{ view: ConsoleView }>()
 const Charts = defineAsyncComponent(() => import('./Charts.vue'))
+const minutes = ref<InstanceType<typeof MinutesPanel>>()
 const { t } = useFormat()
 const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedings, chairing } = props.view
 </script>
@@ -24,7 +25,7 @@ const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedin
 <template>
   <div class="report">
     <div class="stack">
-      <MinutesPanel v-if="brief" :brief="{ ...brief, state: state ?? brief.state }" />
+      <MinutesPanel v-if="brief" ref="minutes" :brief="{ ...brief, state: state ?? brief.state }" />
       <div class="stack" data-testid="report-charts">
         <p v-if="chartsStale" class="small quiet" role="status">{{ t('console.refreshFailed') }}</p>
         <Charts v-if="timeline" :timeline="timeline" />
@@ -34,7 +35,7 @@ const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedin
     <div class="stack">
       <section v-if="state === 'closed' && proceedings.agenda.length" class="card stack">
         <h2>{{ t('agenda.title') }}</h2>
-        <Gists :gathering="id" :proceedings="proceedings" all />
+        <Gists :gathering="id" :proceedings="proceedings" all @saved="minutes?.load" />
       </section>
       <section v-if="counts" class="card stack">
         <h2>{{ t('console.figures') }}</h2>

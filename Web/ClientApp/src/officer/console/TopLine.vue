@@ -8,7 +8,7 @@ import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import QrButton from '@/member/data/QrButton.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import NewTime from './NewTime.vue'
+import HallTools from '@/officer/hall/HallTools.vue'
 import GuestLink from './GuestLink.vue'
 import type { ConsoleView } from './useConsole'
 
@@ -18,7 +18,7 @@ const EXTEND_MINUTES = 10
 const { t, term } = useFormat()
 const { brief, state, closesAt, room } = props.view
 const closing = ref(false)
-const moving = ref(false)
+const pairing = ref(false)
 const busy = ref(false)
 const refusal = ref<Refusal>()
 
@@ -75,23 +75,22 @@ async function extend() {
       >
         {{ t('console.extend') }}
       </button>
+      <RouterLink
+        v-else-if="!brief.openedAt"
+        class="button slim"
+        :to="`/meeting/${brief.id}`"
+        data-testid="console-plan"
+        >{{ t('room.invitation') }}</RouterLink
+      >
       <button
-        v-else-if="state === 'planned'"
+        v-if="state === 'open' || state === 'planned'"
         type="button"
         class="button slim"
-        data-testid="console-new-time"
-        @click="moving = true"
-      >
-        {{ t('console.newTime') }}
-      </button>
-      <a
-        v-if="state === 'open' || state === 'planned'"
-        class="button slim hall"
-        :href="`/hall/${brief.id}`"
-        target="_blank"
         data-testid="console-hall"
-        ><Icon name="screen" />{{ t('console.hall') }}</a
+        @click="pairing = true"
       >
+        <Icon name="screen" />{{ t('console.hall') }}
+      </button>
       <button
         v-if="state === 'open'"
         type="button"
@@ -103,7 +102,7 @@ async function extend() {
       </button>
     </div>
     <RefusalNote :refusal="refusal" />
-    <NewTime v-if="moving" :brief="brief" @close="moving = false" />
+    <HallTools v-if="pairing" :gathering="brief.id" @close="pairing = false" />
     <ConfirmSheet
       v-if="closing"
       :title="t('console.closeSign')"
@@ -181,9 +180,6 @@ h1 {
   }
   .does .button {
     padding-inline: 12px;
-  }
-  .hall {
-    display: none;
   }
 }
 </style>

@@ -12,8 +12,9 @@ export default [
     async beforeEnter(to) {
       const id = String(to.params.id)
       const brief = await readGathering(id).catch(() => undefined)
+      if (brief?.state === 'cancelled' || brief?.state === 'notHeld') return `/meeting/${id}`
       return !brief || brief.mine?.officer || { name: 'room', params: { id } }
     },
-    meta: { full: true, words: ['minutes', 'branch', 'agenda', 'summon', 'votes'] },
+    meta: { full: true, words: ['minutes', 'hall', 'branch', 'agenda', 'summon', 'votes'] },
   },
 ] satisfies RouteRecordRaw[]

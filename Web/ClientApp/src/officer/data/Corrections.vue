@@ -29,7 +29,7 @@ const begin = (item: Correction, apply: boolean) => (deciding.value = { item, ap
 const done = () => (deciding.value = undefined)
 useNotice(['correction'], list.load)
 const change = (it: Correction) =>
-  t(it.about ? 'data.desk.dispute' : 'data.desk.change', {
+  t(it.about && !it.meeting ? 'data.desk.dispute' : 'data.desk.change', {
     name: it.member,
     field: field(it),
     was: was(it),
@@ -80,7 +80,7 @@ const change = (it: Correction) =>
     </template>
     <template #below>
       <FigureForm
-        v-if="deciding?.item.about"
+        v-if="deciding?.item.about && !deciding.item.meeting"
         :item="deciding.item"
         :title="change(deciding.item)"
         @decided="list.load().then(done)"

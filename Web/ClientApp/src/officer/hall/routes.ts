@@ -1,6 +1,7 @@
 import type { RouteRecordRaw } from 'vue-router'
 
 export default [
+  { path: '/hall', component: () => import('./Screen.vue'), meta: { bare: true, open: true } },
   {
     path: '/hall/:id',
     name: 'hall',
@@ -8,4 +9,5 @@ export default [
     props: true,
     meta: { bare: true },
   },
+  { path: '/check-in/:id', component: () => import('./CheckIn.vue'), props: true, meta: { open: true } },
 ] satisfies RouteRecordRaw[]

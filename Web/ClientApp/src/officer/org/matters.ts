@@ -28,6 +28,7 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   flags: (id) => (isStudy(id) ? talkPath(id) : `/console/${id}?tab=order`),
   lesson: talkPath,
   minutes: (id) => `/minutes/${id}`,
+  proposal: (id) => `/meeting/${id}`,
   platform: (id) => `/org/study/${id}`,
   study: (id) => `/org/study/${id}`,
   term: (id) => `/org/offices?node=${id}`,

@@ -96,6 +96,12 @@ const words: typeof zh = {
     act: 'Read',
     line: 'They are final once signed',
   },
+  proposal: {
+    one: 'Items proposed for “{title}”',
+    many: 'Items proposed for {n} meetings, “{title}” first',
+    act: 'Answer',
+    line: 'Add them to the agenda, or say why not',
+  },
   platform: {
     one: 'Remove “{title}” from another platform',
     many: 'Remove {n} items from other platforms, “{title}” first',

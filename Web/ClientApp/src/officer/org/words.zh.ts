@@ -69,6 +69,12 @@ export default {
     act: '看纪要',
     line: '签了才算定稿',
   },
+  proposal: {
+    one: '有人为“{title}”建议了议题',
+    many: '“{title}”等 {n} 次会议有议题建议',
+    act: '答复',
+    line: '列入议程，或说明原因',
+  },
   platform: {
     one: '《{title}》要在其他平台手动删除',
     many: '{n} 篇要在其他平台手动删除，《{title}》在前',

@@ -122,7 +122,7 @@ const asking = ref(false)
 async function send() {
   const brief = await summon({ id, node: nodeId.value, subtree: below.value, ...wanted.value! })
   now.put(brief)
-  await router.replace(brief.state === 'open' ? `/room/${brief.id}` : '/')
+  await router.replace(brief.state === 'open' ? `/room/${brief.id}` : `/meeting/${brief.id}`)
 }
 const { busy, refusal, submit: sendNow } = useSubmit(send)
 async function call(it: Call) {

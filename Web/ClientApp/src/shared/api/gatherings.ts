@@ -30,16 +30,12 @@ export const readBallots = (id: string, poll: string) =>
 export const pollExportPath = (id: string, poll: string, format: 'csv' | 'xlsx') =>
   link(`/api/gatherings/{id}/polls/{poll}/result.${format}`, { id, poll })
 export const readMinutes = (id: string) => get('/api/gatherings/{id}/minutes', { id })
-export const signMinutes = (id: string, version: number, remarks: string, reason?: string) =>
-  post('/api/gatherings/{id}/minutes', { version, remarks, reason }, { id })
 export const exportPath = (id: string, format: 'csv' | 'xlsx') =>
   link(`/api/gatherings/{id}/attendance.${format}`, { id })
 /** The ways to people's phones that have been set up. */
 export const readChannels = () => get('/api/channels')
 
 export const summon = (summons: SummonRequest) => post('/api/gatherings', summons)
-export const reschedule = (id: string, opensAt: number) =>
-  post('/api/gatherings/{id}/time', { opensAt }, { id })
 export const excuseMyself = (id: string, reason: string) =>
   post('/api/gatherings/{id}/excuse', { reason }, { id })
 export const withdrawExcuse = (id: string) => del('/api/gatherings/{id}/excuse', { id })

@@ -111,7 +111,14 @@ const words: typeof zh = {
       jointActivity: 'Joint activity',
       themeDay: 'Theme day',
     },
-    state: { planned: 'Planned', open: 'Running', closed: 'Over', signed: 'Minutes signed' },
+    state: {
+      planned: 'Planned',
+      open: 'Running',
+      closed: 'Over',
+      cancelled: 'Cancelled',
+      notHeld: 'Not held',
+      signed: 'Minutes signed',
+    },
     presence: { absent: 'Absent', present: 'Present', excused: 'Excused' },
     role: {
       secretary: 'Secretary',

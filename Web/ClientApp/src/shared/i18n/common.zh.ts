@@ -110,7 +110,14 @@ export default {
       jointActivity: '联合活动',
       themeDay: '主题党日',
     },
-    state: { planned: '未开始', open: '进行中', closed: '已结束', signed: '纪要已签署' },
+    state: {
+      planned: '未开始',
+      open: '进行中',
+      closed: '已结束',
+      cancelled: '已取消',
+      notHeld: '未召开',
+      signed: '纪要已签署',
+    },
     presence: { absent: '缺席', present: '实到', excused: '请假' },
     role: {
       secretary: '书记',

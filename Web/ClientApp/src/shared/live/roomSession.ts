@@ -165,7 +165,9 @@ export class RoomSession {
       this.log.seed(brief, entries, head)
       this.become('closed')
     } catch (error) {
-      this.refusal = refusal ?? refusalOf(error)
+      const cause = refusalOf(error)
+      // That a log is private or erased says more than that the room is closed.
+      this.refusal = cause.rule.startsWith('log.') ? cause : (refusal ?? cause)
       this.become('refused')
     }
   }

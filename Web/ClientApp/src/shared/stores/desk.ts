@@ -13,6 +13,8 @@ const KINDS = [
   'card',
   'census',
   'correction',
+  'moderation',
+  'plan',
   'declarations',
   'development',
   'lesson',

@@ -1,9 +1,10 @@
 using System.Text.Json;
+using Grains.Gatherings;
 using Grains.Rules;
 using Storage;
 using Storage.Journal;
 
-namespace Grains.Gatherings;
+namespace Grains.Minutes;
 
 /// <summary>
 /// The minutes as data: drafted at closing, signed by an officer, then unchangeable. An amendment is a new version
@@ -19,8 +20,8 @@ public sealed record MinutesVersion(
     [property: Id(5)] DateTimeOffset? SignedAt,
     [property: Id(6)] string? Reason) : IRoomFact
 {
-    public MinutesVersion SignedAs(Actor by, DateTimeOffset at, string remarks = "", string? reason = null) =>
-        new(Version + 1, at, Body with { Remarks = remarks }, by.Member, by.Name, at, reason);
+    public MinutesVersion SignedAs(Actor by, DateTimeOffset at, string remarks = "", string? reason = null, MinutesRecord? record = null) =>
+        new(Version + 1, at, Body with { Remarks = remarks, Record = record }, by.Member, by.Name, at, reason);
 
     // A version that is signed already stays as it is.
     RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
@@ -33,18 +34,30 @@ public sealed record MinutesVersion(
         """);
 }
 
-/// <summary>What the minutes say. Names of the present, excused and absent are read from the frozen roster.</summary>
+/// <summary>What a version stores. The agenda, votes and papers are read from the meeting's own records, which a signature freezes.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-body")]
 public sealed record MinutesBody(
     [property: Id(0)] Counts Counts,
     [property: Id(1)] DateTimeOffset OpenedAt,
     [property: Id(2)] DateTimeOffset ClosedAt,
     [property: Id(5)] string[] Decisions,
-    [property: Id(7)] string Remarks);
+    [property: Id(7)] string Remarks,
+    [property: Id(8)] MinutesRecord? Record = null);
+
+/// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
+[GenerateSerializer, Immutable, Alias("minutes-record")]
+public sealed record MinutesRecord([property: Id(0)] Counts Counts, [property: Id(1)] MinutesPerson[] People, [property: Id(2)] MinutesQuote[] Quotes);
+
+/// <summary>A message that the signer picked.</summary>
+[GenerateSerializer, Immutable, Alias("minutes-quote")]
+public sealed record MinutesQuote([property: Id(0)] long Seq, [property: Id(1)] string Name, [property: Id(2)] string Text);
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class MinutesActions
 {
     public const string Amend = "minutes.amend";
+    public const string EraseLog = "minutes.erase-log";
+    public const string Publish = "minutes.publish";
     public const string Sign = "minutes.sign";
+    public const string Unpublish = "minutes.unpublish";
 }

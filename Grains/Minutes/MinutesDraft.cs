@@ -1,4 +1,6 @@
-namespace Grains.Gatherings;
+using Grains.Gatherings;
+
+namespace Grains.Minutes;
 
 /// <summary>Writes the draft of the minutes from what the room knows: who came, in figures, and what was decided. Who spoke how much stays out.</summary>
 internal static class MinutesDraft

@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { get } from '@/shared/api/http'
+import { LIMITS } from '@/shared/api/wire'
+import { useFormat } from '@/shared/format/useFormat'
+import { useList } from '@/shared/pages/useList'
+
+/** The signer of a 闪聚 picks a few messages for its minutes. */
+const props = defineProps<{ gathering: string }>()
+const picked = defineModel<number[]>({ required: true })
+const MAX_PICKED = 5
+const { t } = useFormat()
+const { items, next, more } = useList(async (_, from) => {
+  const { entries, head } = await get('/api/gatherings/{id}/log', {
+    id: props.gathering,
+    after: Number(from ?? 0),
+    count: LIMITS.page,
+  })
+  const last = entries.at(-1)?.s ?? head
+  return {
+    items: entries.filter((it) => it.k === 'message' && it.text),
+    next: last < head ? `${last}` : undefined,
+  }
+})
+</script>
+
+<template>
+  <details v-if="items?.length || next" class="fold" data-testid="minutes-pick">
+    <summary>{{ t('minutes.edit.pick', { n: picked.length, max: MAX_PICKED }) }}</summary>
+    <div class="messages">
+      <label v-for="it in items" :key="it.s" class="small"
+        ><input
+          v-model="picked"
+          type="checkbox"
+          :value="it.s"
+          :disabled="picked.length >= MAX_PICKED && !picked.includes(it.s)"
+        /><span>{{ t('minutes.quote', it) }}</span></label
+      >
+      <button v-if="next" type="button" class="button slim" @click="more">{{ t('act.more') }}</button>
+    </div>
+  </details>
+</template>
+
+<style scoped>
+.messages {
+  max-height: 20rem;
+  overflow-y: auto;
+}
+label {
+  display: flex;
+  align-items: baseline;
+  gap: 8px;
+  padding-block: 12px;
+  border-top: 1px solid var(--line);
+}
+input {
+  flex: none;
+}
+</style>

@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useAction } from '@/member/training/requests'
+import { post } from '@/shared/api/http'
+import type { MeetingPlanView } from '@/shared/api/schema'
+import { LIMITS } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { requestId } from '@/shared/live/ids'
+
+/** Members propose agenda items. Each one is accepted, or declined with a reason. */
+const props = defineProps<{ plan: MeetingPlanView; reload: () => Promise<void> }>()
+const { t } = useFormat()
+const { act, fault } = useAction(props.reload)
+const { id } = props.plan.brief
+const title = ref<string>()
+const declining = ref<string>()
+
+async function propose(requestId: string) {
+  await post('/api/gatherings/{id}/proposals', { requestId, title: title.value! }, { id })
+  await props.reload()
+  title.value = undefined
+}
+const decide = (proposal: string, accept: boolean, answer?: string) =>
+  post(
+    '/api/gatherings/{id}/proposals/{proposal}',
+    { requestId: requestId(), accept, answer },
+    { id, proposal },
+  )
+</script>
+
+<template>
+  <h3 v-if="plan.proposals.length">{{ t('plans.proposal.title') }}</h3>
+  <ul class="list">
+    <li v-for="it in plan.proposals" :key="it.id" class="stack" data-testid="proposal">
+      <div>
+        <p>{{ it.title }}</p>
+        <p class="small quiet">{{ it.name }} · {{ t(`plans.proposal.${it.state}`, { why: it.answer }) }}</p>
+      </div>
+      <div v-if="plan.canArrange && it.state === 'open'" class="row">
+        <button
+          type="button"
+          class="button slim"
+          data-testid="proposal-accept"
+          @click="act(() => decide(it.id, true))"
+        >
+          {{ t('plans.proposal.accept') }}
+        </button>
+        <button
+          type="button"
+          class="button soft slim"
+          data-testid="proposal-decline"
+          @click="declining = it.id"
+        >
+          {{ t('plans.proposal.decline') }}
+        </button>
+      </div>
+    </li>
+  </ul>
+  <RefusalNote :refusal="fault" />
+  <p v-if="plan.canPropose && !plan.canArrange && plan.brief.state === 'planned'">
+    <button type="button" class="button slim" data-testid="propose" @click="title = ''">
+      {{ t('plans.proposal.propose') }}
+    </button>
+  </p>
+  <FormSheet
+    v-if="title !== undefined"
+    :title="t('plans.proposal.propose')"
+    :confirm="t('plans.proposal.send')"
+    testid="propose-send"
+    :run="propose"
+    @close="title = undefined"
+  >
+    <label class="field"
+      ><span>{{ t('plans.proposal.what') }}</span
+      ><input v-model="title" class="input" required data-testid="propose-title"
+    /></label>
+    <TooLong :text="title" :most="LIMITS.topic" />
+  </FormSheet>
+  <ConfirmSheet
+    v-if="declining"
+    :title="t('plans.proposal.decline')"
+    :ask="t('plans.reason')"
+    :confirm="t('plans.proposal.send')"
+    :run="(why) => decide(declining!, false, why).then(reload)"
+    @close="declining = undefined"
+  />
+</template>

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { Brief } from '@/shared/api/wire'
+import { vFault } from '@/shared/components/faults'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { fromField, toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+
+/** Moves a planned meeting to another time or place. */
+const props = defineProps<{ brief: Brief; place: string }>()
+const emit = defineEmits<{ close: [] }>()
+const { t } = useFormat()
+const time = ref(toField(props.brief.opensAt))
+const newPlace = ref(props.place)
+// The field drops seconds, which must not count as a change of time.
+const opensAt = computed(() =>
+  time.value === toField(props.brief.opensAt) ? props.brief.opensAt : fromField(time.value),
+)
+
+async function save() {
+  await post(
+    '/api/gatherings/{id}/time',
+    { opensAt: opensAt.value, place: newPlace.value },
+    { id: props.brief.id },
+  )
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('plans.arrange.move')"
+    :confirm="t('act.save')"
+    testid="new-time-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <p class="quiet">{{ t('plans.move.hint') }}</p>
+    <label class="field"
+      ><span>{{ t('plans.move.time') }}</span
+      ><input
+        v-model="time"
+        v-fault="opensAt <= serverNow() && t('plans.move.past')"
+        class="input"
+        type="datetime-local"
+        required
+        data-testid="new-time-opens-at"
+    /></label>
+    <label class="field"
+      ><span>{{ t('plans.move.place') }}</span
+      ><input v-model="newPlace" class="input"
+    /></label>
+  </FormSheet>
+</template>
