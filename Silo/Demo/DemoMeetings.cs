@@ -31,6 +31,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
     private readonly GatheringStore _store = new(database);
     private readonly OrganisationStore _organisation = new(database, TimeProvider.System);
     private Actor _secretary = null!;
+    private DemoPlans? _plans;
 
     /// <summary>Answers the gathering that is going on, begun by this call unless one is.</summary>
     public async Task<string> EnsureAsync(DateTimeOffset now)
@@ -51,6 +52,11 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             await FinishAsync(GatheringType.Lesson, DemoTalk.Lesson, noon.AddDays(-8), Length - Pause);
             await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Length / 2);
             await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
+        }
+
+        if (new DemoPlans(database, secretary, node.Name, now) is var plans && !await plans.IsRecordedAsync())
+        {
+            await (_plans = plans).RecordAsync(journal);
         }
 
         var today = await PlanAsync(GatheringType.Flash, DemoTalk.Today.Topic, now - Underway);
@@ -119,6 +125,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         Actor[] people = [_secretary, .. (await _organisation.Actors([.. there.Except([_secretary.Member])], stopping)).Values];
         await room.Submit(Device, [.. people.Select(static who => new Enter(who, Device))]);
         await room.Submit(Device, [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]);
+        await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
         await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         foreach (var (nth, line) in DemoTalk.Later.Index())
         {
