@@ -156,6 +156,18 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_secret_vote_with_a_result_is_not_repeated_so_no_ballot_can_be_subtracted()
+    {
+        var meeting = await Meeting(6, inside: 5);
+        Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Open(VoteMethod.Phone));
+        Assert.Null(await meeting.Do(new VoidVote(meeting.Vote, "表述有误")) ?? await meeting.Open(VoteMethod.Phone));
+        await meeting.Cast(..5, Choice.Aye);
+        await meeting.Close();
+        await meeting.Enter(5..);
+        Assert.Equal(Rulebook.VoteRepeated, await meeting.Open(VoteMethod.Phone));
+    }
+
+    [Fact]
     public async Task A_secret_vote_whose_counts_are_lost_is_void()
     {
         var meeting = await Meeting(5, inside: 5);
