@@ -116,6 +116,8 @@ internal static class DemoTenant
         var beside = plan.Nodes.First(node => node.Kind == NodeKind.Branch && node.Id != registered.Node && node.Parent == plan.Nodes.First(own => own.Id == registered.Node).Parent);
         yield return ("secretary of the branch beside it 相邻支部书记", Holder(Role.Secretary, beside.Id));
         yield return ("finance officer of the headquarters 财务", Holder(Role.Finance, headquarters.Id));
+        // The committee needs a second scrutineer to approve an admission.
+        yield return ("headquarters deputy 副书记", Holder(Role.Deputy, headquarters.Id));
 
         RosterMember Holder(Role role, string node)
         {
