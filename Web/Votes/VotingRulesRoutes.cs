@@ -1,3 +1,4 @@
+using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Time;
 using Grains.Votes;
@@ -5,6 +6,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
+using Web.Offices;
 using Web.SignIn;
 
 namespace Web.Votes;
@@ -33,7 +35,7 @@ public sealed class VotingRulesRoutes : IRoutes
 
     private static async Task<Answer<NodeVotingView>> Read(
         string id, Acting by, NodeDoor door, PhonePermissions phones, Exclusions exclusions, WithheldNames names, HubCalendar calendar, TimeProvider clock,
-        CancellationToken cancellation)
+        NodeQueries nodes, CancellationToken cancellation)
     {
         if (await door.OpenAsync(id, by.Actor.Member, cancellation) is not { Node: var node })
         {
@@ -49,7 +51,8 @@ public sealed class VotingRulesRoutes : IRoutes
         var withheld = await names.AmongAsync(by, [.. asked.Select(static one => new Subject(one.Member, one.Path))], cancellation);
         return new NodeVotingView(
             calendar.DateOf(clock.Now()), node.Name, PhonePermissions.AskAbove(by, node) is null, await phones.Latest(id),
-            [.. asked.Select(one => withheld.Contains(one.Member) ? one with { Member = "", Name = "" } : one)]);
+            [.. asked.Select(one => withheld.Contains(one.Member) ? one with { Member = "", Name = "" } : one)],
+            [.. (await nodes.WithBelow([id], cancellation)).Select(static one => new DeskNodeView(one.Id, one.Name, one.Kind))]);
     }
 }
 
@@ -58,4 +61,5 @@ public sealed record MeetingPolicyView(DateOnly Today, MeetingPolicy Policy, Mee
 
 /// <summary>What the level above has allowed an organisation.</summary>
 /// <param name="Above">The reader speaks for the level above.</param>
-public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhonePermission? Phones, Exclusion[] Exclusions);
+/// <param name="Nodes">This organisation and those directly below it, so that a 党委 can reach the branches of a 总支.</param>
+public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhonePermission? Phones, Exclusion[] Exclusions, DeskNodeView[] Nodes);

@@ -84,7 +84,7 @@ onMounted(load)
       <template v-if="NEXT[line.stage]?.some(needsVote)">
         <p class="small quiet" data-testid="step-by-vote">{{ t('development.byVote') }}</p>
         <button
-          v-if="file.approver"
+          v-if="file.approver && !line.approveBy"
           type="button"
           class="button slim"
           :aria-pressed="history"

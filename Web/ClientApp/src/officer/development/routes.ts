@@ -6,7 +6,7 @@ export default [
     name: 'org-development',
     component: () => import('./Board.vue'),
     meta: {
-      words: ['offices', 'votes'],
+      words: ['offices', 'find', 'votes'],
       officer: true,
       tile: {
         order: 60,

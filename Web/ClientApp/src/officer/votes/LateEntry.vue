@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { useResource } from '@/member/training/requests'
 import NodePicker from '@/officer/offices/NodePicker.vue'
-import { useDeskNode } from '@/officer/offices/useDeskNode'
+import { readSummonNodes } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import type { KindOffer } from '@/shared/api/schema'
 import Loading from '@/shared/components/Loading.vue'
@@ -17,8 +17,9 @@ import { useFormat } from '@/shared/format/useFormat'
 const LIVE_ONLY = ['flash', 'jointActivity']
 const { t, term } = useFormat()
 const router = useRouter()
-const desk = useDeskNode()
-const { node, nodes } = desk
+const desk = useResource(async () => (await readSummonNodes()).filter((it) => it.id.startsWith('b-')))
+const nodes = desk.data
+const node = ref('')
 const kind = ref<KindOffer>()
 const form = ref({ topic: '', place: '', start: '', minutes: 60, agenda: '', present: [] as string[] })
 const offer = useResource(async () =>
@@ -35,6 +36,7 @@ const kinds = computed(
 )
 const people = computed(() => preview.data.value ?? [])
 
+watch(nodes, (all) => (node.value = all?.[0]?.id ?? ''))
 watch(node, () => offer.load())
 watch(kinds, ([first]) => (kind.value = first))
 watch(kind, (it) => {

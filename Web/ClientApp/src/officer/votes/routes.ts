@@ -6,7 +6,7 @@ export default [
     name: 'org-voting',
     component: () => import('./Voting.vue'),
     meta: {
-      words: ['offices'],
+      words: ['offices', 'find'],
       officer: true,
       tile: {
         order: 56,
