@@ -92,7 +92,7 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
           @refused="refusal = $event"
         />
         <div v-if="!wide && asked && isOpen" class="poll" data-testid="poll-pinned">
-          <PollCard :key="asked.s" :room="room" :poll="asked" main folds />
+          <PollCard :key="asked.s" :room="room" :poll="asked" :main="!room.holdsVotes.value" folds />
         </div>
         <RoomVotes
           v-if="!wide && isOpen && room.holdsVotes.value"
@@ -162,6 +162,10 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
   flex-direction: column;
   max-height: 60%;
   border-top: 1px solid var(--line);
+}
+/* A phone has room for one card, and a vote comes before a poll. */
+.middle:has(.votes.open) > .poll {
+  display: none;
 }
 footer {
   padding: 8px 8px calc(8px + env(safe-area-inset-bottom));

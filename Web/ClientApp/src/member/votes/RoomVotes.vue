@@ -24,7 +24,7 @@ const outcome = computed(() => {
 
 <template>
   <section
-    :class="only === 'current' ? 'pinned' : 'stack'"
+    :class="[only === 'current' ? 'pinned' : 'stack', { open }]"
     :aria-label="t('votes.title')"
     data-testid="room-votes"
   >
