@@ -8,6 +8,16 @@ public sealed class DevelopmentRulesTests
 {
     private static readonly DateOnly Day = new(2025, 3, 10);
 
+    [Theory]
+    [InlineData(false, 12)]
+    [InlineData(true, 14)]
+    public void Policy_decides_whether_membership_age_counts_from_the_end_of_probation_or_from_the_meeting(bool fromMeeting, int months)
+    {
+        var conversion = new TakeStep(null, DevelopmentStep.Converted, Day.AddMonths(14), "支部大会决议");
+        var (_, file) = DevelopmentRules.Decide(At(Category.Probationary, Day, Day.AddYears(1)), conversion, conversion.Day, fromMeeting);
+        Assert.Equal(Day.AddMonths(months), file.FullSince);
+    }
+
     [Fact]
     public void The_whole_way_takes_its_years_and_ends_with_the_day_from_which_membership_age_counts()
     {
