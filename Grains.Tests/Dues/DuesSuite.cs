@@ -218,36 +218,6 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_secretary_does_not_see_the_sum_grow_by_what_one_named_latecomer_pays()
-    {
-        var late = await _scene.MemberAsync();
-        await PayersAsync(5, Branch);
-        _scene.SetClock("2026-07-01");
-        Assert.Null((await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Fen);
-        await _scene.CashAsync(late);
-        Assert.Equal(300_00, (await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0].Fen);
-    }
-
-    [Fact]
-    public async Task A_secretary_sees_the_sum_of_their_branch_grow_by_five_payers_or_more()
-    {
-        var (members, seen) = (new List<Actor>(), new List<DuesSum>());
-        while (members.Count < 11)
-        {
-            members.Add(await _scene.MemberAsync(5_000_00 - (members.Count * 100_00)));
-        }
-
-        foreach (var member in members)
-        {
-            await _scene.CashAsync(member, 50_00 - (seen.Count * 1_00));
-            seen.Add((await _scene.Get<DuesDesk>().Read(Branch.Secretary, Branch.Id, June))!.Sums[0]);
-        }
-
-        Assert.Equal([null, 240_00, 495_00], seen.Select(static it => it.Fen).Distinct());
-        Assert.True(seen[9] is { Paid: 10, Covers: 5 });
-    }
-
-    [Fact]
     public async Task Months_that_an_overpayment_covers_are_paid_from_it_and_bring_no_reminder()
     {
         var member = await _scene.MemberAsync();

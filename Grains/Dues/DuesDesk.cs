@@ -117,25 +117,38 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
         return matters;
     }
 
-    /// <summary>A secretary learns who has paid and who is overdue, so their own members' payments enter the sum five at a time.</summary>
+    /// <summary>
+    /// Every payment counts at once. A sum is exact while the reader cannot tell whose payments are in it. Once the month is over
+    /// or nearly everybody has paid, they can, and comparing it with another month would show what one newcomer or latecomer pays.
+    /// </summary>
     private async Task<List<DuesSum>> Sums(FundRights rights, BooksNode node, DateOnly month)
     {
         var rows = await database.Query<DuesSum>($"""
             select node, count(*) as members, count(receipt) as paid, count(*) - count(case when receipt is null and due < {Today} then 1 end) as settled, cast(sum(paid) as bigint) as fen
             from dues_month where month = {month} and node in {rights.Map.Downwards(node).Select(static it => it.Id).ToArray()} group by node
             """);
-        if (rights.Serves(node.Id) || rows.FirstOrDefault(it => it.Node == node.Id) is not { } own || DuesSums.Step(own.Paid, own.Members) == own.Paid)
-        {
-            return DuesSums.Of(rights.Map, node, rows.ToLookup(static it => (string?)it.Node));
-        }
+        var namesAreKnown = month < Today.FirstOfMonth() || await KnowsAPayer(rights);
+        return DuesSums.Of(rights.Map, node, rows.ToLookup(static it => (string?)it.Node), IsTraceable);
 
-        var earliest = await database.Query<long>($"""
-            select m.paid from dues_month m join dues_receipt r on r.id = m.receipt
-            where m.month = {month} and m.node = {node.Id} order by r.year, r.number, r.id limit {DuesSums.Step(own.Paid, own.Members)}
-            """);
-        var sums = DuesSums.Of(rights.Map, node, rows.ToLookup(static it => (string?)it.Node, it => it == own ? it with { Paid = earliest.Count, Fen = earliest.Sum() } : it));
-        sums[0] = sums[0] with { Paid = rows.Sum(static it => it.Paid), Covers = sums[0].Paid, Fen = sums[0].Paid == 0 ? null : sums[0].Fen };
-        return sums;
+        bool IsTraceable(List<DuesSum> parts)
+        {
+            var guarded = parts.FindAll(it => it.Paid > 0 && !rights.Serves(it.Node));
+            var nearlyAllPaid = guarded.Sum(static it => it.Members - it.Paid) < DuesSums.PayersLeast;
+            return guarded.Exists(it => namesAreKnown || (nearlyAllPaid && rights.Map.Books(it.Node)?.FirstMonth != month));
+        }
+    }
+
+    /// <summary>Whether, this month, a name has left the secretary's list of arrears or a receipt of their branch was voided.</summary>
+    private async Task<bool> KnowsAPayer(FundRights rights)
+    {
+        var month = Today.FirstOfMonth();
+        var start = calendar.At(month, TimeOnly.MinValue);
+        string[] led = [.. rights.Desks.Select(static it => it.Id).Where(rights.Leads)];
+        return await database.First<string>($"""
+            select r.id from dues_month m cross join dues_receipt r
+            where r.member = m.member and m.month in ({month.AddMonths(-1)}, {month}) and m.node in {led}
+                and (r.voided_at >= {start} or (r.id = m.receipt and m.due < {month} and r.at >= {start})) limit 1
+            """) is not null;
     }
 
     private async Task<DuesWorklist> Worklist(FundRights rights, BooksNode node)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/shared/api/http'
+import type { DuesSum } from '@/shared/api/schema'
 import Loaded from '@/member/dues/Loaded.vue'
 import { monthFromNow, yuan } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
@@ -10,11 +11,19 @@ import FigureTable from '@/officer/funds/FigureTable.vue'
 const props = defineProps<{ id: string }>()
 const month = ref(monthFromNow())
 const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month: month.value }), [month])
+
+function sumOf({ fen, below }: DuesSum) {
+  if (fen === undefined) return '—'
+  return below ? [fen, below].map((it) => yuan(it).slice(0, -3)).join('–') : yuan(fen)
+}
 </script>
 
 <template>
   <MonthField v-model="month" :label="$t('dues.months')" :from="-24" :to="0" />
   <Loaded v-slot="{ data }" :figures="desk" timed>
+    <p v-if="data.sums[0]?.members">
+      {{ $t('funds.settledLine', { settled: data.sums[0].settled, all: data.sums[0].members }) }}
+    </p>
     <FigureTable
       class="card"
       :words="['unit']"
@@ -25,11 +34,11 @@ const desk = useFigures(() => get('/api/nodes/{id}/dues', { id: props.id, month:
           it.name,
           it.paid,
           it.members - it.paid,
-          it.fen === undefined ? '—' : yuan(it.fen),
+          sumOf(it),
         ])
       "
     />
-    <p v-if="data.sums[0]?.covers" class="small">{{ $t('funds.stepLine', { n: data.sums[0].covers }) }}</p>
+    <p v-if="data.sums.some((it) => it.below)" class="small quiet">{{ $t('funds.rangeLine') }}</p>
     <p class="small quiet">{{ $t('funds.fewLine') }}</p>
   </Loaded>
 </template>

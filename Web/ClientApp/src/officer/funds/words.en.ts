@@ -24,8 +24,8 @@ export default {
   overdue: '{n} month overdue | {n} months overdue',
   lookLine: 'Opening a member’s dues is recorded, and the member is notified.',
   arrearsLine: 'Members of your own branch who are past the due date. Amounts are not shown.',
-  stepLine:
-    'The total covers {n} payers so far. To keep each amount private, payments are added at least five at a time, and the last ones once everyone has paid.',
+  settledLine: 'Settled: {settled} of {all} (paid, waived, awaiting relief or a base, or not yet due).',
+  rangeLine: 'A sum is shown as a range if comparing it with an earlier one would reveal what one person pays.',
   fewLine:
     'A dash stands for a sum over fewer than five payers, or one that would give away what a few people pay. It counts only in the total above.',
   checkProposal: 'Check the proposed base',
