@@ -1,6 +1,11 @@
+using Grains.Accounts;
 using Grains.Dues;
 using Grains.Funds;
+using Grains.Members;
+using Grains.Organisation;
+using Grains.Payments;
 using Grains.Rules;
+using Grains.Time;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;
@@ -58,6 +63,56 @@ public abstract partial class DuesSuite
         Assert.Equal([(200_00, 300_00)], await SumsAsync(Branch.Secretary, July));
         Assert.Equal([(543_21, null), (200_00, 300_00), (200_00, 300_00)], await SumsAsync(Committee.Secretary, July));
         Assert.Equal([(543_21, null), (293_21, null), (250_00, null)], await SumsAsync(Committee.Finance, July));
+    }
+
+    [Fact]
+    public async Task A_new_sign_in_code_shows_no_base_or_amount_until_another_officer_confirms_the_member()
+    {
+        var member = await _scene.MemberAsync();
+        await _scene.CashAsync(member);
+        var receipt = (await _scene.MonthAsync(member)).Receipt!;
+        var check = await NewCodeAsync();
+        Assert.Equal((Rulebook.NotFound, Rulebook.NotFound), (await DecideAsync(Branch.Secretary, check), await DecideAsync(member, check)));
+        Done(await DecideAsync(Branch.Finance, check, grant: false));
+
+        Assert.True(await _scene.Dues.Own(member) is { Locked: true, Months: [], Bills: [], Receipts: [] });
+        Assert.Null((await _scene.Dues.Price(member, June)).Price);
+        Assert.Null(await _scene.Dues.Receipt(member, receipt));
+        Assert.Equal(Rulebook.DuesLocked, (await _scene.Dues.MakeLink(member, new(July))).Item1);
+        Assert.Equal(Rulebook.DuesLocked, (await _scene.Dues.Pay(member, new(PayChannel.WeChat, July, 1), "")).Item1);
+        Assert.Equal(0, await ExportedBasesAsync());
+
+        Done(await DecideAsync(Branch.Finance, await NewCodeAsync()));
+        Assert.Equal((50_00, 1), ((await _scene.Dues.Receipt(member, receipt))!.Fen, await ExportedBasesAsync()));
+
+        async Task<string> NewCodeAsync()
+        {
+            await _scene.Get<AccountService>().Reset(member.Member, "code", new(hub.Clock.Now(), Branch.Secretary.Member, AccountActions.Code, member.Member, ""), default);
+            Assert.True((await _scene.Dues.Own(member)).Locked);
+            return Assert.Single((await _scene.WorklistAsync(Branch.Finance)).Requests).Id;
+        }
+
+        ValueTask<int> ExportedBasesAsync() => _scene.Get<MyDataQueries>().ReadAsync(MyDataQueries.Parts.Single(static it => it.Key == "duesBases"), member.Member).Skip(1).CountAsync();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_finance_officer_cannot_lower_their_own_base_alone(bool hasColleague)
+    {
+        var (officer, bases) = (await _scene.MemberAsync(roles: Role.Finance), _scene.Get<BaseService>());
+        await (hasColleague ? Task.CompletedTask : ChangeAsync(Committee.Finance, Committee.Id, Category.Guest));
+        Done(await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
+        Assert.Equal(Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
+        var file = RosterTable.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06").Rows;
+        Assert.Equal(Rulebook.DuesOwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);
+
+        var request = await AskAsync(officer, new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00));
+        var second = hasColleague ? Committee.Finance : Branch.Secretary;
+        Assert.Equal(Rulebook.NotFound, await DecideAsync(officer, request));
+        Assert.Empty(Assert.Single((await _scene.WorklistAsync(second)).Requests).Note);
+        Done(await DecideAsync(second, request));
+        Assert.Equal(15_00, (await _scene.MonthAsync(officer)).Fen);
     }
 
     private async Task<List<Actor>> MembersAsync(int count, DuesUnit? at = null)

@@ -28,6 +28,7 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
         var entered = asked is { Income: { } kind, Since: { } since }
             ? new DuesBase(member, since.FirstOfMonth(), kind, Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1, asked.Currency ?? Money.Currency, by.Name, now) : null;
         return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today) ? Rulebook.DuesBase
+            : member == by.Member && Pricing.MayLower(entered, account.Bases) ? Rulebook.DuesOwnBase
             : Enter([account], [entered]).Then(await directory.TellDesks(account.Map, account.Payer.Node)).Audit(DuesActions.Base, "");
     });
 
@@ -54,7 +55,8 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
-        var sheet = new BaseSheet(people, (await directory.Map()).PolicyOf(today), today, by.Name, now).Read(rows);
+        var own = await database.Query<DuesBase>($"select * from dues_base where member = {by.Member}");
+        var sheet = new BaseSheet(people, (await directory.Map()).PolicyOf(today), today, by, own, now).Read(rows);
         var members = sheet.Bases.ToLookup(static it => it.Member);
         var result = new BaseImport(members.Count, sheet.Bases.Where(static it => it.Currency == Money.Currency).Sum(static it => it.Fen), sheet.Problems, write && sheet.Problems.Count == 0);
         var refusal = result.Imported ? Rulebook.Overtaken : null;

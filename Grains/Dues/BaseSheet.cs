@@ -14,7 +14,7 @@ public sealed record BasePerson(string Id, string Number, string Name, string Pa
 public sealed record BaseProblem(int Line, string Zh, string En);
 
 /// <summary>Reads a sheet of bases and collects every problem with its line. Other columns are not read.</summary>
-public sealed partial class BaseSheet(IReadOnlyList<BasePerson> people, DuesPolicy policy, DateOnly today, string officer, DateTimeOffset now)
+public sealed partial class BaseSheet(IReadOnlyList<BasePerson> people, DuesPolicy policy, DateOnly today, Actor officer, IReadOnlyList<DuesBase> officersBases, DateTimeOffset now)
 {
     public static readonly string[] Columns = ["登记号码", "组织路径", "姓名", "类别", "基数", "币种", "起始月份"];
 
@@ -84,8 +84,9 @@ public sealed partial class BaseSheet(IReadOnlyList<BasePerson> people, DuesPoli
 
         var read = new DuesBase(
             person!.Id, since.FirstOfMonth(), kind, Pricing.IsFlat(kind) ? 0 : Pricing.Average([.. parts.Select(static it => it!.Value)]),
-            currency.ToUpperInvariant() switch { "" or "人民币" or "RMB" => Money.Currency, "美元" => "USD", var code => code }, officer, now);
+            currency.ToUpperInvariant() switch { "" or "人民币" or "RMB" => Money.Currency, "美元" => "USD", var code => code }, officer.Name, now);
         if (Check(Pricing.IsValid(read, policy, today), Rulebook.DuesBase.Zh, Rulebook.DuesBase.En)
+            && Check(read.Member != officer.Member || !Pricing.MayLower(read, officersBases), Rulebook.DuesOwnBase.Zh, Rulebook.DuesOwnBase.En)
             && Check(_seen.Add((read.Member, read.Since)), "同一个人、同一个月份出现了两次。", "This person appears twice for the same month."))
         {
             Bases.Add(read);

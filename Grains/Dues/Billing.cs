@@ -70,7 +70,7 @@ public sealed class Billing(
                     exists (select 1 from dues_base n where n.member = dues_base.member and n.since > dues_base.since and n.since <= {replaced})
                     or not exists (select 1 from dues_month m where m.member = dues_base.member and m.month >= {bases}))
                 """)
-            .May($"delete from dues_request where kind = 'Base' and since < {bases}")
+            .May($"delete from dues_request where kind in ('Base', 'OwnBase') and since < {bases}")
             .May($"delete from voucher_line where voucher in ({old})")
             .May($"delete from voucher where id in ({old})");
     }

@@ -89,7 +89,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
 
             if (account.HasEnded)
             {
-                changes.May($"update dues_request set state = 'Closed', decided_at = {account.Now} where member = {member} and decided_at is null")
+                changes.May($"update dues_request set state = 'Closed', decided_at = {account.Now} where member = {member} and decided_at is null and kind <> 'Identity'")
                     .May(Word.Seen(member, Place, account.Now));
             }
 

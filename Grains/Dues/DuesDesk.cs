@@ -157,7 +157,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
         var books = rights.Map.BooksKeptBy(served);
         var requests = (await database.Query<DuesRequest>($"""
             select r.*, m.name from dues_request r join member m on m.id = r.member
-            where r.decided_at is null and (r.desk = {node.Id} and r.kind <> 'Base' or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
+            where r.decided_at is null and (r.desk = {node.Id} and r.kind <> 'Base' or r.desk in {served} and r.kind in ('Base', 'Identity')) order by r.at limit {Paging.Most}
             """)).Where(it => DuesRequests.MayDecide(rights, it))
             // What a member writes about a base is shown only with a recorded look.
             .Select(static it => it.Kind == DuesRequestKind.Base ? it with { Note = "" } : it).ToList();

@@ -22,6 +22,10 @@ public enum DuesRequestKind
     Dispute,
     /// <summary>Opened by Hub after six months in a row without payment.</summary>
     Case,
+    /// <summary>Opened by Hub with a new sign-in code: see <see cref="DuesLock"/>.</summary>
+    Identity,
+    /// <summary>The base of a finance officer who has no colleague to confirm it. The secretary countersigns without seeing it.</summary>
+    OwnBase,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
@@ -58,9 +62,14 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
 
     public Task<Refusal?> Ask(Actor by, AskDues asked) => commands.Run(by.Member, asked.RequestId, $"dues {asked.Kind}", async now =>
     {
-        if (asked.Kind is not { } kind || kind == DuesRequestKind.Case)
+        if (asked.Kind is not { } kind || kind is DuesRequestKind.Case or DuesRequestKind.Identity or DuesRequestKind.OwnBase)
         {
             return Rulebook.Invalid;
+        }
+
+        if (await DuesLock.IsOn(database, by.Member))
+        {
+            return Rulebook.DuesLocked;
         }
 
         if (await accounts.Load(by.Member, now) is not { Home: { } home } account || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard))
@@ -70,6 +79,12 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
 
         var (refusal, request) = await Complete(
             account, asked, new DuesRequest(Ids.New("d-"), by.Member, kind, DuesRequestState.Pending, home.Id, account.ThisMonth, null, 0, PlainText.Clean(asked.Note), "", now));
+        if (kind == DuesRequestKind.Base && await IsOnlyFinanceOfficer(by, home.Id))
+        {
+            kind = DuesRequestKind.OwnBase;
+            request = request with { Kind = kind, Note = "" };
+        }
+
         refusal ??= PlainText.CodePoints(request.Note) > DuesService.NoteMost || (kind == DuesRequestKind.Relief && request.Note.Length == 0) ? Rulebook.DuesNote
             : account.Requests.Exists(it => it.Kind == kind && it.DecidedAt is null && it.Receipt == request.Receipt) ? Rulebook.DuesAsked
             : null;
@@ -97,6 +112,7 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
         var refusal = asked.Grant is null ? Rulebook.Invalid
             : request.DecidedAt is not null ? Rulebook.FundsState
+            : request.Kind == DuesRequestKind.Identity && await DuesLock.IsOn(database, by.Member) ? Rulebook.DuesLocked
             : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0) ? Rulebook.DuesNote
             : null;
         if (refusal is not null)
@@ -113,14 +129,19 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
                 update dues_request set state = {next.State}, desk = {next.Desk}, barred = {next.Barred}, answer = {answer}, decided_at = {next.DecidedAt}, fen = null
                 where id = {id} and state = {request.State}
                 """)
-            .Then(next is { Kind: DuesRequestKind.Base, State: DuesRequestState.Granted } ? BaseService.Enter([account], [request.ToBase(by.Name, now)]) : DuesAccounts.Save(account.Reprice()))
+            .Then(next is { Kind: DuesRequestKind.Base or DuesRequestKind.OwnBase, State: DuesRequestState.Granted }
+                ? BaseService.Enter([account], [request.ToBase(by.Name, now)]) : DuesAccounts.Save(account.Reprice()))
             .Then(DuesAccounts.Notify(request.Kind == DuesRequestKind.Case ? [] : [request.Member], DuesNoticeKind.Decision, now, by.Name, Urgency.Soon))
             .Then(await directory.TellDesks(account.Map, request.Desk))
             .Audit(DuesActions.Decide, id);
     });
 
-    internal static bool MayDecide(FundRights rights, DuesRequest it) =>
-        rights.By.Member != it.Member && rights.By.Member != it.Barred && (it.Kind == DuesRequestKind.Base ? rights.Serves(it.Desk) : rights.Leads(it.Desk));
+    internal static bool MayDecide(FundRights rights, DuesRequest it) => rights.By.Member != it.Member && rights.By.Member != it.Barred && it.Kind switch
+    {
+        DuesRequestKind.Base => rights.Serves(it.Desk),
+        DuesRequestKind.Identity => rights.Serves(it.Desk) || rights.Leads(it.Desk),
+        _ => rights.Leads(it.Desk),
+    };
 
     /// <summary>Sends it to the nearest organisation with a secretary or deputy who may decide it.</summary>
     internal static DuesRequest Route(DuesRequest request, List<FundOfficer> officers) =>
@@ -135,6 +156,14 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         request is { Kind: DuesRequestKind.Relief, State: DuesRequestState.Pending }
         && !(account.Map.PolicyOf(account.ThisMonth).RetiredByBranch && account.PriceOf(request.Since)?.Base.Kind == IncomeKind.Retired)
         && account.Map.Committee(request.Desk) is { } committee && committee.Id != request.Desk ? committee.Id : null;
+
+    private async Task<bool> IsOnlyFinanceOfficer(Actor member, string branch)
+    {
+        var rights = await directory.RightsOf(member);
+        var officers = (await directory.Officers(rights.Map, branch)).FindAll(static it => it.Role == Role.Finance);
+        return rights.Serves(branch)
+            && !officers.Exists(it => it.Member != member.Member && (it.Node == officers[0].Node || rights.Map.Committee(it.Node) == rights.Map.Committee(branch)));
+    }
 
     private async Task<(Refusal?, DuesRequest)> Complete(DuesAccount account, AskDues asked, DuesRequest it)
     {

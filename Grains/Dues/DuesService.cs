@@ -41,9 +41,10 @@ public sealed record Payee(string Id, string Name, bool Host, PayChannel[] Chann
 /// <summary>A member's dues, without the base.</summary>
 /// <param name="Elsewhere">The member pays at the branch that holds their relation.</param>
 /// <param name="Confirming">An order waits for the provider's word, or for the finance officer.</param>
+/// <param name="Locked">Amounts are left out: see <see cref="DuesLock"/>.</param>
 public sealed record DuesView(
     string Name, DateOnly Month, bool Elsewhere, bool Confirming, PayChannel? LastChannel, Payee[] Payees, DuesMonthView[] Months, BillChoice[] Bills,
-    IReadOnlyList<DuesReceipt> Receipts, IReadOnlyList<DuesRefund> Refunds, DuesRequest[] Requests, IReadOnlyList<DuesNotice> Notices);
+    IReadOnlyList<DuesReceipt> Receipts, IReadOnlyList<DuesRefund> Refunds, DuesRequest[] Requests, IReadOnlyList<DuesNotice> Notices, bool Locked = false);
 
 public sealed record PriceView(DuesPrice? Price, DuesPolicy Policy);
 
@@ -60,24 +61,36 @@ public sealed class DuesService(
     private const long ExtraMost = 100_000_000;
     private static readonly string[] DoubleSurnames = ["欧阳", "司马", "上官", "诸葛", "东方", "皇甫", "尉迟", "公孙", "慕容", "司徒", "夏侯", "令狐"];
 
-    public async Task<DuesView> Own(Actor by) => await View((await accounts.Load(by.Member, clock.Now()))!, by);
+    public async Task<DuesView> Own(Actor by)
+    {
+        var view = await View((await accounts.Load(by.Member, clock.Now()))!, by);
+        return await IsLocked(by) ? view with { Locked = true, Months = [], Bills = [], Receipts = [], Refunds = [], Requests = [] } : view;
+    }
+
+    public async Task<DuesReceipt?> Receipt(Actor by, string id) => await receipts.Find(id) is { } receipt && receipt.Member == by.Member && !await IsLocked(by) ? receipt : null;
 
     public async Task<PriceView> Price(Actor by, DateOnly? month)
     {
         var account = (await accounts.Load(by.Member, clock.Now()))!;
         var first = month?.FirstOfMonth() ?? account.ThisMonth;
-        return new PriceView(account.PriceOf(first), account.Map.PolicyOf(first));
+        return new PriceView(await IsLocked(by) ? null : account.PriceOf(first), account.Map.PolicyOf(first));
     }
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
     public async Task<(Refusal?, Checkout?)> Pay(Actor by, PayDues asked, string payerAddress, string origin = "") =>
         asked.Host is not null && !HostsOf(by).Contains(asked.Host) ? (Rulebook.NotFound, null)
+        : await IsLocked(by) ? (Rulebook.DuesLocked, null)
         : await orders.Place(
             by.Member, asked.Channel, asked.Host, it => Bill(it, asked.UpTo, asked.Fen, asked.Extra, asked.Note), id => $"{origin}{DuesAccounts.Path}?order={id}", payerAddress);
 
     /// <summary>A new link replaces the old one. Any payment of a month ends it.</summary>
     public async Task<(Refusal?, PayLink?)> MakeLink(Actor by, MakePayLink asked)
     {
+        if (await IsLocked(by))
+        {
+            return (Rulebook.DuesLocked, null);
+        }
+
         var link = new PayLink(Ids.New(""), clock.Now().AddHours(24));
         return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0 ? (Rulebook.DuesNothing, null)
             : (await commands.Run(new Changes().Must($"""
@@ -158,6 +171,8 @@ public sealed class DuesService(
             : null;
         return (refusal, bill);
     }
+
+    private Task<bool> IsLocked(Actor member) => DuesLock.IsOn(database, member.Member);
 
     private Task<StoredLink?> LinkOf(UsePayLink asked) =>
         database.First<StoredLink>($"select member, last_month from dues_link where sha256 = {Hash(asked.Token)} and expires_at > {clock.Now()}");

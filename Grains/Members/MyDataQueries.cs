@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Dapper;
+using Grains.Dues;
 using Storage;
 
 namespace Grains.Members;
@@ -289,12 +290,13 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
     public async IAsyncEnumerable<object?[]> ReadAsync(
         MyDataPart part, string member, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
+        var locked = part.Key.Contains("dues", StringComparison.OrdinalIgnoreCase) && await DuesLock.IsOn(database, member);
         using var lease = await database.ReadAsync(cancellation);
         await using var reader = await lease.Connection.ExecuteReaderAsync(
             new CommandDefinition(part.Sql, new { Member = member }, cancellationToken: cancellation));
         var names = Enumerable.Range(0, reader.FieldCount).Select(reader.GetName).ToArray();
         yield return names;
-        while (await reader.ReadAsync(cancellation))
+        while (!locked && await reader.ReadAsync(cancellation))
         {
             var row = new object?[names.Length];
             for (var column = 0; column < row.Length; column++)

@@ -433,8 +433,10 @@ public static class Rulebook
     public static readonly Refusal DuesDispute = new("dues.dispute", "只有 30 天内的现金收据可以提出异议，其他情况请找财务。", "You can object to a cash receipt for 30 days. For anything else, ask the finance officer.");
     public static readonly Refusal DuesFile = new("dues.file", "无法读取这个文件，请另存为 XLSX 或 CSV。", "This file can't be read. Please save it as XLSX or CSV.", 400);
     public static readonly Refusal DuesLink = new("dues.link", "这个代交链接已经用过或已过期。", "This payment link has been used or has expired.", 404);
+    public static readonly Refusal DuesLocked = new("dues.locked", "你的账号换过登录码。请先找财务确认是你本人，再办理党费。", "Your account got a new sign-in code. Please ask your finance officer to confirm that it's you first.", 403);
     public static readonly Refusal DuesNote = new("dues.note", "请写明情况，最多 200 个字。", "Please add a note of at most 200 characters.", 400);
     public static readonly Refusal DuesNothing = new("dues.nothing", "现在没有需要在这里办理的党费。", "There are no dues to deal with here right now.");
+    public static readonly Refusal DuesOwnBase = new("dues.own-base", "不能自己调低本人的基数，或改变其类别、币种。请在“我的党费”里申报，由另一位负责人确认。", "You can't lower your own base or change its kind or currency. Please submit it under My dues for another officer to confirm.", 403);
     public static readonly Refusal DuesPeriod = new("dues.period", "减免最长 12 个月，可以免交或按 ¼、½、¾ 交；出国最长 60 个月。起始月份须在前后一年内。", "Relief lasts up to 12 months and waives dues or sets them to ¼, ½ or ¾. A stay abroad lasts up to 60. Both start within a year of now.", 400);
     public static readonly Refusal DuesPolicy = new("dues.policy", "新规定须写明依据，最早从下个月起生效，各项数值须在允许范围内。", "A policy needs a source, starts next month at the earliest, and keeps each value within its limits.", 400);
     public static readonly Refusal DuesProvider = new("dues.provider", "支付服务暂时没有响应。稍后再试，或交给财务。", "The payment service isn't answering. Try again later, or pay the finance officer.", 503);

@@ -22,8 +22,7 @@ public sealed class DuesRoutes : IRoutes
             await orders.Check(by.Actor.Member);
             return Answers.Ok(await dues.Own(by));
         });
-        api.MapGet("/me/dues/receipts/{id}", async (string id, Acting by, Receipts receipts) =>
-            Answers.Found(await receipts.Find(id) is { } receipt && receipt.Member == by.Actor.Member ? receipt : null));
+        api.MapGet("/me/dues/receipts/{id}", async (string id, Acting by, DuesService dues) => Answers.Found(await dues.Receipt(by, id)));
         api.MapPost("/me/dues/requests", async (AskDues asked, Acting by, DuesRequests requests) => Answers.Done(await requests.Ask(by, asked)));
         api.MapPost("/me/dues/link", async (MakePayLink asked, Acting by, DuesService dues) => Answers.Either(await dues.MakeLink(by, asked)));
 

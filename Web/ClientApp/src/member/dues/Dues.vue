@@ -56,7 +56,7 @@ function correct() {
         <div v-else role="status">
           <p class="quiet">{{ month(data.month) }}</p>
           <h2>{{ t(`dues.states.${state ?? 'none'}`) }}</h2>
-          <p v-if="state === 'confirming' || state === 'unpriced' || state === 'elsewhere'" class="quiet">
+          <p v-if="state && ['confirming', 'unpriced', 'elsewhere', 'locked'].includes(state)" class="quiet">
             {{ t(`dues.lines.${state}`) }}
           </p>
         </div>

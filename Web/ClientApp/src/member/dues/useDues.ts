@@ -24,6 +24,7 @@ export function useDues() {
   const state = computed(() => {
     const view = dues.data
     if (!view) return undefined
+    if (view.locked) return 'locked'
     if (view.confirming) return 'confirming'
     if (view.months.some((it) => it.state === 'due' || it.state === 'overdue')) return 'due'
     if (view.months.some((it) => it.state === 'needsConsent')) return 'needsConsent'

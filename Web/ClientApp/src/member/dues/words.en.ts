@@ -71,6 +71,7 @@ export default {
   linkFor: 'For {name}',
   linkBack: 'Your relative gets the receipt once the payment service confirms. You can close this page.',
   states: {
+    locked: 'Identity check needed',
     due: 'Due',
     overdue: 'Overdue',
     needsConsent: 'Needs consent',
@@ -85,6 +86,7 @@ export default {
     none: 'Nothing to pay',
   },
   lines: {
+    locked: 'Your account got a new sign-in code. To keep your income private, amounts are hidden until your finance officer has checked with you. You can pay in cash meanwhile.',
     confirming: 'If you have paid, there is no need to pay again. The receipt will appear here.',
     unpriced: 'You can pay once the finance officer has set your base. Until then nothing is overdue.',
     elsewhere: 'You can pay here after a transfer, or with an activity card.',
@@ -141,6 +143,8 @@ export default {
     '3': '¾ of normal dues',
   },
   requests: {
+    identity: 'Identity check after a new code',
+    ownBase: 'Finance officer’s own base',
     base: 'Propose a base',
     quarterly: 'Pay quarterly',
     relief: 'Ask for relief',

@@ -70,6 +70,7 @@ export default {
   linkFor: '替{name}同志交纳',
   linkBack: '支付机构确认后，收据会发给本人。你可以关闭这个页面了。',
   states: {
+    locked: '待确认是你本人',
     due: '应缴',
     overdue: '已逾期',
     needsConsent: '补交须书记同意',
@@ -84,6 +85,7 @@ export default {
     none: '没有要交的党费',
   },
   lines: {
+    locked: '你的账号换过登录码。为防止别人借此看到你的收入，金额暂不显示。财务向你核实后就会恢复，这期间可以交现金。',
     confirming: '付过款就不用再付，确认后这里会显示收据。',
     unpriced: '财务核定基数后才能交，在这之前不算逾期。',
     elsewhere: '把组织关系转到这里，或持有活动证后，就能在这里交。',
@@ -139,6 +141,8 @@ export default {
     '3': '按 ¾ 交',
   },
   requests: {
+    identity: '换登录码后确认本人',
+    ownBase: '财务调整本人基数',
     base: '申报基数',
     quarterly: '按季交纳',
     relief: '申请减免',

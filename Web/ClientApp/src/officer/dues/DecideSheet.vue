@@ -13,6 +13,7 @@ const { t, span } = useMoney()
 const form = reactive({ grant: true, answer: '' })
 const { kind } = props.request
 const isFinding = kind === 'case' || kind === 'dispute'
+const hasGuidance = isFinding || kind === 'identity' || kind === 'ownBase'
 
 async function decide(requestId: string) {
   await post('/api/dues/requests/{id}', { requestId, ...form }, { id: props.request.id })
@@ -33,18 +34,18 @@ async function decide(requestId: string) {
         [t('dues.name'), request.name],
         [
           t(request.until || kind === 'dispute' ? 'dues.months' : 'dues.since'),
-          span(request.since, request.until),
+          kind !== 'identity' && span(request.since, request.until),
         ],
         [t('dues.base'), base],
         [t('dues.relief'), kind === 'relief' && t(`dues.quarters.${request.quarters}`)],
         [t('funds.memo'), request.note],
       ]"
     />
-    <p v-if="isFinding" class="small quiet">{{ t(`funds.${kind}.line`) }}</p>
+    <p v-if="hasGuidance" class="small quiet">{{ t(`funds.${kind}.line`) }}</p>
     <div class="choices">
       <label v-for="it in ['yes', 'no']" :key="it" class="choice">
         <input v-model="form.grant" type="radio" name="grant" :value="it === 'yes'" /><span>{{
-          t(`funds.${isFinding ? kind : 'request'}.${it}`)
+          t(`funds.${hasGuidance ? kind : 'request'}.${it}`)
         }}</span>
       </label>
     </div>

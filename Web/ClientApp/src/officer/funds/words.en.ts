@@ -93,6 +93,16 @@ export default {
     yes: 'Good reason',
     no: 'No good reason',
   },
+  identity: {
+    line: 'Ask the member, in person or by phone, whether they used the new code and set a password. The account shows amounts only once you confirm.',
+    yes: 'It was the member',
+    no: 'It was not',
+  },
+  ownBase: {
+    line: 'No other finance officer can confirm this, so it needs your signature. Ask why the base is changing. The amount is not shown.',
+    yes: 'Agree',
+    no: 'Refuse',
+  },
   dispute: {
     line: 'Please check with the member. If the receipt is wrong, the finance officer voids it and you countersign.',
     yes: 'It is wrong',
