@@ -330,6 +330,14 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
 
         var audit = string.Join(' ', await _scene.Database.Query<string>($"select subject || ' ' || detail from audit where action like 'dues.%' or action like 'funds.%'"));
         Assert.DoesNotMatch($"{Secret}|{_member.Member}|{_scene.Branch.Id}", audit);
+        using var auditor = await SignInAsync(_scene.Root.Secretary);
+        foreach (var kind in new[] { "dues", "funds" })
+        {
+            var entries = (await auditor.GetAsync($"/api/audit?kind={kind}")).Json.GetProperty("entries").EnumerateArray().ToList();
+            Assert.NotEmpty(entries);
+            Assert.All(entries, static it => Assert.DoesNotMatch("Finance|Secretary|党委|支部", $"{it.GetProperty("actor")} {it.GetProperty("place")}"));
+        }
+
         Assert.DoesNotMatch($"{Secret}|{_member.Name}", paying.Hub.Logs.Text);
         Assert.DoesNotMatch($"{_member.Member}|{_scene.Branch.Id}|{Books.Id}", JsonSerializer.Serialize(order));
 

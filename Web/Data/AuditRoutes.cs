@@ -74,10 +74,14 @@ public sealed class AuditRoutes : IRoutes
     // Of members whom the reader may not see by name neither name nor id is told.
     private static AuditEntry Told(AuditEntry entry, IReadOnlySet<string> hidden) => entry with
     {
-        Actor = hidden.Contains(entry.ActorId) ? Withheld : entry.Actor,
+        Actor = hidden.Contains(entry.ActorId) || IsAboutMoney(entry) ? Withheld : entry.Actor,
+        Place = IsAboutMoney(entry) ? "" : entry.Place,
         Subject = hidden.Contains(entry.SubjectId) ? Withheld : entry.Subject,
         Detail = string.Join(' ', entry.Detail.Split(' ').Where(word => !hidden.Contains(word))),
     };
+
+    // The books and the member's notices name the officer. The audit has other readers.
+    private static bool IsAboutMoney(AuditEntry entry) => entry.Action.Split('.')[0] is "dues" or "funds";
 
     private static string[] Words(string detail) => detail.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 }
