@@ -3,6 +3,7 @@ using System.Text;
 using Grains.Commands;
 using Grains.Dues;
 using Grains.Funds;
+using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Payments;
 using Grains.Rules;
@@ -180,6 +181,38 @@ public abstract partial class DuesSuite
         await _scene.EnterAsync(west, new(NewId(), FundKind.Keep, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Unmatched).Id));
         await _scene.Get<BranchMoves>().Follow();
         Assert.Equal((0, 50_00), ((await _scene.BalancesAsync()).On(FundAccount.HeldForPayer), (await _scene.BalancesAsync(west)).Of(west.Id, FundSource.Dues)));
+    }
+
+    [Fact]
+    public async Task The_successor_of_a_merged_committee_takes_over_its_cash_and_debts_and_closes_its_books()
+    {
+        var ((west, _), north) = (await WestAsync(), await _scene.UnitAsync(_scene.Root, NodeKind.Committee, "北区党委"));
+        foreach (var home in new[] { west, north })
+        {
+            var newcomer = await _scene.MemberAsync(at: home);
+            await ChangeAsync(newcomer, Branch.Id);
+            await _scene.CashAsync(newcomer);
+        }
+
+        await PayersAsync(1, Branch, extra: 1_000_00);
+        await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(NewId(), -1, 0)]);
+        Done((await _scene.Get<TreeService>().Merge(_scene.Root.Secretary, Committee.Id, new(NewId(), west.Id))).Refusal);
+        await _scene.Get<BranchMoves>().Follow();
+        Assert.Equal([(west.Id, false), (Committee.Id, true)], (await _scene.Funds.Desks(west.Finance)).Select(static it => (it.Id, it.Merged)));
+
+        await _scene.EnterAsync(west, new(NewId(), FundKind.Adjust, Account: FundAccount.Bank, Subject: Assert.Single((await _scene.WorklistAsync(west.Finance)).Lines).Id));
+        await _scene.EnterAsync(Branch with { Finance = west.Finance }, new(NewId(), FundKind.Deposit));
+        await _scene.EnterAsync(west, new(NewId(), FundKind.Centre));
+        Done(await _scene.SignAsync(north.Finance, await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: north.Id)), FundState.InTransit));
+        _scene.SetClock("2027-01-05");
+        Done(await _scene.Get<Closing>().Close(west.Finance, Committee.Id, new(NewId(), June, 0)));
+
+        foreach (var (books, keeper, bank) in new[] { (Committee, west, 0), (west, west, 100_00), (north, north, 50_00) })
+        {
+            var view = (await _scene.Funds.Read(keeper.Finance, books.Id))!.Books!;
+            Assert.All(view.Accounts, it => Assert.Equal(it.Account == FundAccount.Bank ? bank : 0, it.Fen));
+            Assert.Equal((0, bank / 5, books == Committee ? July : June), (view.Debts.Length, view.Remittance?.Fen ?? 0, view.OpenMonth));
+        }
     }
 
     private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);

@@ -168,7 +168,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Hub
                 select id, books, channel, fen, paid, paid_at from dues_order
                 where books in {books} and state in ('Open', 'Unmatched') and state <> 'Open' order by paid_at limit {Paging.Default}
                 """),
-            await database.Query<StatementLine>($"select * from statement_line where books in {served} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"),
+            await database.Query<StatementLine>($"select * from statement_line where books in {books} and state in ('OnlyHub', 'Differs') limit {Paging.Default}"),
             await database.Query<UnbankedCash>($"""
                 select node, max(branch) as name, min(at) as since from dues_receipt
                 where node in {served} and channel = 'Cash' and banked_at is null and voided_at is null group by node having min(at) <= {clock.Now().AddDays(-CashDays)}

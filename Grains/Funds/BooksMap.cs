@@ -63,6 +63,12 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
     /// <summary>The books of these organisations, and of committees that were merged into them.</summary>
     public string[] BooksKeptBy(string[] keepers) => [.. _books.Where(it => Branch(it) is { } keeper && keepers.Contains(keeper.Id))];
 
+    /// <summary>The committee, if it kept books and was then merged into another.</summary>
+    public BooksNode? MergedBooks(string? id) => Find(id) is { FirstMonth: not null, DissolvedAt: not null } books ? books : null;
+
+    /// <summary>The books that carry on for these: their successor's after a merger, otherwise the same.</summary>
+    public string HeirOf(string books) => Books(books)?.Id ?? books;
+
     /// <summary>The books one level up: a branch's own committee, or the committee above a committee.</summary>
     public BooksNode? Above(string? id) => Books(Branch(id)?.Parent);
 

@@ -25,7 +25,26 @@ internal sealed record BooksState(BooksMap Map, string Id, DateOnly FirstMonth, 
     public Changes Claim() => new Changes().Must($"update books set version = version + 1 where node = {Id} and version = {Version}");
 
     /// <summary>What goes up for a year. Returns to branches do not reduce it.</summary>
-    public long Remittance(int year) => Money.Share(Balances.DuesOf(year), Map.PolicyOf(new DateOnly(year + 1, 1, 1)).RemitPercent, 100);
+    public async Task<long> Remittance(HubDatabase database, int year) => Money.Share(await DuesOf(database, year), Map.PolicyOf(new DateOnly(year + 1, 1, 1)).RemitPercent, 100);
+
+    /// <summary>A year's dues, including those of committees that were merged into this one before they had remitted for it.</summary>
+    private async Task<long> DuesOf(HubDatabase database, int year)
+    {
+        var fen = 0L;
+        foreach (var id in Map.BooksKeptBy([Id]))
+        {
+            var remitted = await database.First<string>($"select id from fund_entry where once = {RemitKey(id, year)}");
+            fen += id == Id || remitted is null ? (await Balances.Read(database, id)).DuesOf(year) : 0;
+        }
+
+        return fen;
+    }
+
+    /// <summary>What a branch paid in a year, into these books and those that were merged into them.</summary>
+    public async Task<long> PaidInBy(HubDatabase database, string branch, int year) =>
+        (await Task.WhenAll(Map.BooksKeptBy([Id]).Select(id => Balances.Read(database, id)))).Sum(it => it.DuesOf(year, node => Map.Branch(node)?.Id == branch));
+
+    public static string RemitKey(string books, int year) => $"{FundKind.Remit}/{books}/{year}";
 
     /// <summary>Cash that is not banked yet, by branch.</summary>
     public NodeAmount[] Cash() => Amounts(1, FundAccount.Cash);
@@ -37,12 +56,12 @@ internal sealed record BooksState(BooksMap Map, string Id, DateOnly FirstMonth, 
             .GroupBy(static it => it with { Fen = 0 }, static (key, same) => key with { Fen = same.Sum(static it => it.Fen) }),
     ];
 
-    public NodeAmount[] Amounts(int sign, FundAccount account) =>
-    [
-        .. Balances.Totals.Where(it => it.Account == account)
-            .GroupBy(static it => (it.Node, it.Source), (key, same) => new NodeAmount(key.Node, Map.NameOf(key.Node), key.Source, sign * same.Sum(static it => it.Fen)))
-            .Where(static it => it.Fen > 0),
-    ];
+    public NodeAmount[] Amounts(int sign, FundAccount account) => [.. Positions(account).Select(it => it with { Fen = sign * it.Fen }).Where(static it => it.Fen > 0)];
+
+    /// <summary>Debits less credits on an account, by organisation and source.</summary>
+    public IEnumerable<NodeAmount> Positions(FundAccount account) => Balances.Totals.Where(it => it.Account == account)
+        .GroupBy(static it => (it.Node, it.Source), (key, same) => new NodeAmount(key.Node, Map.NameOf(key.Node), key.Source, same.Sum(static it => it.Fen)))
+        .Where(static it => it.Fen != 0);
 
     [method: ExplicitConstructor]
     private sealed record Row(DateOnly FirstMonth, DateOnly OpenMonth, long Version);

@@ -39,7 +39,7 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
         foreach (var id in _followed == (map, today) ? [] : await database.Query<string>($"select node from books"))
         {
             var books = await BooksState.ReadOwn(database, map, id);
-            var moves = MoveBalances(books, today).Then(MoveCash(books, today));
+            var moves = MoveBalances(books, today).Then(MoveCash(books, today)).Then(MoveDebts(books, today));
             complete &= moves.Writes.Count == 0 || await commands.Run(books.Claim().Then(moves).Then(await directory.TellDesks(map, id))) is null;
         }
 
@@ -69,21 +69,54 @@ public sealed class BranchMoves(CommandRunner commands, HubDatabase database, Bo
         return changes;
     }
 
-    /// <summary>Cash is the committee's, so it stays in its books.</summary>
+    /// <summary>Cash is the committee's, so it stays in its books unless the committee itself is merged.</summary>
     private static Changes MoveCash(BooksState books, DateOnly today)
     {
-        var changes = new Changes();
-        foreach (var cash in books.Cash())
+        var (map, heir, changes) = (books.Map, books.Map.HeirOf(books.Id), new Changes());
+        foreach (var cash in books.Positions(FundAccount.Cash))
         {
-            var keeper = books.Map.Books(cash.Node)?.Id == books.Id ? books.Map.Branch(cash.Node)!.Id : books.Id;
-            if (keeper != cash.Node)
+            var keeper = map.Books(cash.Node)?.Id == heir ? map.Branch(cash.Node)!.Id : heir;
+            if ((heir, keeper) != (books.Id, cash.Node))
             {
-                changes.Then(books.Balances.Unchanged(FundAccount.Cash, cash.Node))
-                    .Then(new Voucher(Ids.New("v-"), books.Id, today, Memo).Move(cash.Fen, FundAccount.Cash, FundAccount.Cash, keeper, cash.Node).Post())
-                    .May($"update dues_receipt set node = {keeper} where node = {cash.Node} and books = {books.Id} and channel = 'Cash' and banked_at is null and voided_at is null");
+                changes.Then(books.Balances.Unchanged(FundAccount.Cash, cash.Node)).Then(HandOver(books, FundAccount.Cash, cash, keeper, today));
+                foreach (var issuer in map.BooksKeptBy([heir]).Union([books.Id]))
+                {
+                    changes.May($"update dues_receipt set node = {keeper} where node = {cash.Node} and books = {issuer} and channel = 'Cash' and banked_at is null and voided_at is null");
+                }
             }
         }
 
         return changes;
+    }
+
+    /// <summary>What a merged committee owes or is owed passes to its successor, in the books of both sides. Debts between the two end.</summary>
+    private static Changes MoveDebts(BooksState books, DateOnly today)
+    {
+        var (heir, changes) = (books.Map.HeirOf(books.Id), new Changes());
+        foreach (var account in new[] { FundAccount.HeldForBooks, FundAccount.InTransit })
+        {
+            // Under the books' own name is money on its way to them, which is confirmed where it was expected.
+            foreach (var debt in books.Positions(account).Where(it => it.Node != books.Id))
+            {
+                var other = books.Map.HeirOf(debt.Node);
+                if ((heir, other) != (books.Id, debt.Node))
+                {
+                    changes.Then(HandOver(books, account, debt, other == heir ? null : other, today));
+                }
+            }
+        }
+
+        return books.Positions(FundAccount.HeldForCentre).Where(_ => heir != books.Id)
+            .Aggregate(changes, (all, gifts) => all.Then(HandOver(books, FundAccount.HeldForCentre, gifts, heir, today)));
+    }
+
+    /// <summary>Clears an amount against the bank account, and records it again in the heir's books under <paramref name="node"/>, if one is given.</summary>
+    private static Changes HandOver(BooksState books, FundAccount account, NodeAmount it, string? node, DateOnly today)
+    {
+        var heir = books.Map.HeirOf(books.Id);
+        var outgoing = new Voucher(Ids.New("v-"), books.Id, today, Memo).Move(it.Fen, FundAccount.Bank, account, creditNode: it.Node, source: it.Source);
+        var incoming = heir == books.Id ? outgoing : new Voucher(Ids.New("v-"), heir, today, Memo);
+        incoming.Move(node is null ? 0 : it.Fen, account, FundAccount.Bank, node, source: it.Source);
+        return incoming == outgoing ? outgoing.Post() : outgoing.Post().Then(incoming.Post());
     }
 }

@@ -54,11 +54,12 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
     public Task<Refusal?> Close(Actor by, string node, CloseBooksMonth asked) => commands.Run(by.Member, asked.RequestId, $"close {node} {asked.Month:O}", async now =>
     {
         var rights = await directory.RightsOf(by);
-        if (!rights.Serves(node) || await BooksState.Read(database, rights.Map, node) is not { } books || books.Id != node)
+        if (!rights.Serves(node) || rights.Map.Find(node)?.FirstMonth is null)
         {
             return Rulebook.NotFound;
         }
 
+        var books = await BooksState.ReadOwn(database, rights.Map, node);
         return asked is not { Month: { } day, Cash: { } cash } ? Rulebook.Invalid
             : day >= books.FirstMonth && day < books.OpenMonth ? new Changes()
             : day.FirstOfMonth() != books.OpenMonth ? Rulebook.FundsMonth

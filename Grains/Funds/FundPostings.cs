@@ -80,9 +80,10 @@ public sealed class FundPostings(HubDatabase database, FundQueries queries, Rece
                     .Then(it.Kind == FundKind.Refund ? Refunds.Queue($"R{order.Id}", order.Id, fen, now)
                         : new Voucher(it.Id, order.Books, calendar.DateOf(now), MemoOf(it)).Move(fen, HeldForPayer, Other).Post());
             case FundKind.Adjust:
-                return await queries.OpenLine(books.Id, it.Subject) is not { } line || line.Booked - line.Fen != fen ? Rulebook.FundsState : new Changes()
-                    .Must($"update statement_line set state = 'Resolved' where books = {books.Id} and id = {it.Subject} and state = {line.State}")
-                    .Then(it.Account == Fees && fen > 0 ? await PayOut(Fees, from: Clearing) : Move(it.Account!.Value, Clearing));
+                return await queries.OpenLine(books.Map, books.Id, it.Subject) is not { } line || line.Booked - line.Fen != fen ? Rulebook.FundsState : new Changes()
+                    .Must($"update statement_line set state = 'Resolved' where books = {line.Books} and id = {it.Subject} and state = {line.State}")
+                    .Then(it.Account == Fees && fen > 0 && line.Books == books.Id ? await PayOut(Fees, from: Clearing)
+                        : new Voucher(it.Id, line.Books, calendar.DateOf(now), MemoOf(it)).Move(fen, it.Account!.Value, Clearing).Post());
             default:
                 return new Changes();
         }

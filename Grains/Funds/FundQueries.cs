@@ -12,7 +12,8 @@ namespace Grains.Funds;
 
 /// <summary>An organisation whose money the reader looks after.</summary>
 /// <param name="Open">Its committee has opened its books.</param>
-public sealed record MoneyDesk(string Id, string Name, bool Committee, bool Open, bool Finance, bool Leads);
+/// <param name="Merged">It was merged into another committee. Its books can still be read, matched and closed.</param>
+public sealed record MoneyDesk(string Id, string Name, bool Committee, bool Open, bool Finance, bool Leads, bool Merged);
 
 /// <summary>An organisation's balances.</summary>
 /// <param name="OwnBooks">A committee below: its balances are in its own books.</param>
@@ -61,7 +62,7 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
         var rights = await directory.RightsOf(by);
         var operated = by.Offices.Select(it => rights.Map.Find(it.Node)).OfType<BooksNode>().Where(it => it.Parent is null && Rights.AskOperator(by) is null);
         // Books without a finance officer of their own are kept from above.
-        var kept = rights.Desks.SelectMany(rights.Map.Downwards).Where(it => it.FirstMonth is not null && rights.Serves(it.Id));
+        var kept = rights.Map.BooksKeptBy([.. rights.Desks.SelectMany(rights.ServedBelow)]).Select(it => rights.Map.Find(it)!);
         return [.. rights.Desks.Union(operated).Union(kept).Select(it => DeskOf(rights, it)).OrderByDescending(static it => it.Finance)];
     }
 
@@ -71,6 +72,11 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
         if (!rights.Oversees(id))
         {
             return null;
+        }
+
+        if (await MergedBooks(rights, id) is { } merged)
+        {
+            return new FundsView(DeskOf(rights, rights.Map.Find(id)!), [], [], [], null, 0, await Details(merged));
         }
 
         var (map, node) = (rights.Map, rights.Map.Branch(id)!);
@@ -123,13 +129,14 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
             return null;
         }
 
-        var books = await BooksState.Read(database, rights.Map, id);
+        var merged = await MergedBooks(rights, id);
+        var books = merged ?? await BooksState.Read(database, rights.Map, id);
         var closed = books?.ClosedYears ?? [];
         int[] years = books is not null && rights.Oversees(id) ? [.. Enumerable.Range(books.FirstMonth.Year, Math.Max(1, Today.Year - books.FirstMonth.Year + 1))] : closed;
         var year = years.Contains(asked ?? 0) ? asked!.Value : closed.LastOrDefault(years.LastOrDefault(Today.Year));
         var reports = new List<FundReport>();
         // A branch's secretary gets the committee's figures only once the year is closed, like any member.
-        foreach (var holder in years.Length == 0 ? [] : new[] { node.Id, books!.Id }.Distinct().Where(it => closed.Contains(year) || rights.Oversees(it)))
+        foreach (var holder in years.Length == 0 ? [] : new[] { merged?.Id ?? node.Id, books!.Id }.Distinct().Where(it => closed.Contains(year) || rights.Oversees(it)))
         {
             var (withheld, count) = (await Withholds(rights, books!, holder, year), await Payers(SameBooks(rights.Map, holder), year));
             reports.Add(new FundReport(
@@ -163,8 +170,8 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
 
     internal Task<FundEntry?> Entry(string? id) => database.First<FundEntry>($"select * from fund_entry where id = {id ?? ""}");
 
-    internal Task<StatementLine?> OpenLine(string books, string? id) =>
-        database.First<StatementLine>($"select * from statement_line where books = {books} and id = {id ?? ""} and state in ('OnlyHub', 'Differs')");
+    internal Task<StatementLine?> OpenLine(BooksMap map, string keeper, string? id) =>
+        database.First<StatementLine>($"select * from statement_line where books in {map.BooksKeptBy([keeper])} and id = {id ?? ""} and state in ('OnlyHub', 'Differs')");
 
     internal Task<IReadOnlyList<Allocation>> Allocations(Sql which) => database.Query<Allocation>($"""
         select a.id, a.target, n.name, a.memo, a.source, a.account, a.fen,
@@ -197,25 +204,28 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
     }
 
     private static MoneyDesk DeskOf(FundRights rights, BooksNode node) =>
-        new(node.Id, node.Name, node.Kind == NodeKind.Committee, rights.Map.Books(node.Id) is not null, rights.Serves(node.Id), rights.Leads(node.Id));
+        new(node.Id, node.Name, node.Kind == NodeKind.Committee, rights.Map.Books(node.Id) is not null, rights.Serves(node.Id), rights.Leads(node.Id), node.DissolvedAt is not null);
 
     private async Task<bool> Keeps(Actor by, string id) => await directory.RightsOf(by) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
+
+    private async Task<BooksState?> MergedBooks(FundRights rights, string id) =>
+        rights.Map.MergedBooks(id) is not null && rights.Serves(id) ? await BooksState.ReadOwn(database, rights.Map, id) : null;
 
     private async Task<bool> Withholds(FundRights rights, BooksState books, string holder, int year) => holder == books.Id && !rights.Serves(holder) && await HasFewPayers(books, year);
 
     private async Task<BooksView> Details(BooksState books)
     {
         var year = Today.Year - 1;
-        var remitted = await database.First<string>($"select id from fund_entry where node = {books.Id} and kind = 'Remit' and year = {year} and state <> 'Refused'");
+        var remitted = await database.First<string>($"select id from fund_entry where once = {BooksState.RemitKey(books.Id, year)}");
         var large = books.Balances.On(FundAccount.HeldForCentre) == 0 ? [] : await database.Query<DuesReceipt>($"""
-            select * from dues_receipt where books = {books.Id} and fen >= {DuesBill.CentreLeast} and voided_at is null
+            select * from dues_receipt where books in {books.Map.BooksKeptBy([books.Id])} and fen >= {DuesBill.CentreLeast} and voided_at is null
                 and at > (select coalesce(max(at), 0) from fund_entry where node = {books.Id} and kind = 'Centre') order by name
             """);
         return new BooksView(
             books.OpenMonth, await closing.Obstacle(books, clock.Now()),
             [.. Enum.GetValues<FundAccount>().Where(static it => !Balances.IsFund(it)).Select(it => new AccountSum(it, books.Balances.On(it) * (it > FundAccount.InTransit ? -1 : 1)))],
             books.Debts(), [.. large.Where(static it => it.Covers.Extra >= DuesBill.CentreLeast).Select(static it => it.Name).Distinct()],
-            remitted is null && books.Remittance(year) is > 0 and var fen ? new Remittance(year, fen, new DateOnly(year + 1, 3, 31)) : null,
+            remitted is null && await books.Remittance(database, year) is > 0 and var fen ? new Remittance(year, fen, new DateOnly(year + 1, 3, 31)) : null,
             await database.Query<ClosedMonth>($"select month, sha256, closed_by, at from books_month where books = {books.Id} order by month desc limit {Paging.Default}"));
     }
 }

@@ -112,14 +112,14 @@ public sealed class FundService(
             case FundKind.Return or FundKind.Remit or FundKind.Present when year < 2000 || year >= today.Year:
                 return (Rulebook.FundsYear, it);
             case FundKind.Return when below is not null:
-                var paidIn = map.Books(below)!.Id == books.Id ? balances.DuesOf(year, node => map.Branch(node)?.Id == below) : 0;
+                var paidIn = map.Books(below)!.Id == books.Id ? await books.PaidInBy(database, below, year) : 0;
                 var returned = await database.First<string>($"select id from fund_entry where target = {below} and kind = 'Return' and year = {year} and state <> 'Refused'");
                 return asked.Percent is not (> 0 and <= 100) ? (Rulebook.FundsYear, it)
                     : returned is not null ? (Rulebook.FundsTwice, it)
                     : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesSums.PayersLeast ? (Rulebook.FundsFew, it)
                     : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, asked.Percent.Value, 100) });
             case FundKind.Remit when isCommittee && (map.Above(it.Node) is not null || map.Find(it.Node)!.Parent is null):
-                return IfAny(yearly with { Target = map.Above(it.Node)?.Id, Fen = books.Remittance(year), Guarded = await queries.HasFewPayers(books, year) });
+                return IfAny(yearly with { Target = map.Above(it.Node)?.Id, Fen = await books.Remittance(database, year), Guarded = await queries.HasFewPayers(books, year) });
             case FundKind.Present:
                 return (books.ClosedYears.Contains(year) ? null : Rulebook.FundsYearOpen, yearly);
             case FundKind.Wages when isCommittee:
@@ -141,7 +141,7 @@ public sealed class FundService(
             case FundKind.Refund or FundKind.Keep:
                 return await orders.Find(asked.Subject) is { } order && map.Branch(order.Books)?.Id == it.Node ? (null, correction with { Fen = order.Paid }) : (Rulebook.NotFound, it);
             case FundKind.Adjust:
-                return await queries.OpenLine(it.Node, asked.Subject) is not { } line ? (Rulebook.NotFound, it)
+                return await queries.OpenLine(map, it.Node, asked.Subject) is not { } line ? (Rulebook.NotFound, it)
                     : (asked.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid, correction with { Fen = line.Booked - line.Fen, Account = asked.Account });
             default:
                 return (Rulebook.FundsLevel, it);

@@ -6,12 +6,11 @@ import Payers from './Payers.vue'
 import Sums from './Sums.vue'
 import Worklist from './Worklist.vue'
 
-const tabsOf = (desk: MoneyDesk) =>
-  desk.finance
-    ? ['worklist', 'payers', 'sums', 'arrears', 'import']
-    : desk.leads
-      ? ['worklist', 'sums', 'arrears']
-      : ['sums']
+function tabsOf(desk: MoneyDesk) {
+  if (desk.merged) return []
+  if (desk.finance) return ['worklist', 'payers', 'sums', 'arrears', 'import']
+  return desk.leads ? ['worklist', 'sums', 'arrears'] : ['sums']
+}
 </script>
 
 <template>

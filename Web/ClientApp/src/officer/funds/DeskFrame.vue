@@ -11,7 +11,7 @@ import { useFigures } from '@/member/dues/useFigures'
 /** What the pages for dues and funds share: the officer's organisation and a row of tabs, both kept in the address. */
 const props = defineProps<{ title: string; tabsOf: (desk: MoneyDesk) => string[] }>()
 const [route, router] = [useRoute(), useRouter()]
-const desks = useFigures(async () => (await get('/api/funds')).desks)
+const desks = useFigures(async () => (await get('/api/funds')).desks.filter((it) => props.tabsOf(it).length))
 const desk = computed(() => desks.data?.find((it) => it.id === route.query.node) ?? desks.data?.[0])
 const tabs = computed(() => (desk.value ? props.tabsOf(desk.value) : []))
 const tab = computed(() => tabs.value.find((it) => it === route.query.tab) ?? tabs.value[0]!)
@@ -25,14 +25,14 @@ const go = (node: string, to: string) => router.replace({ query: { node, tab: to
       <p class="quiet">{{ desk?.name }}</p>
     </header>
     <Loaded v-slot="{ data }" :figures="desks">
-      <StateBlock v-if="!desk || !tabs.length" class="card" :text="$t('funds.noDesk')" />
+      <StateBlock v-if="!desk" class="card" :text="$t('funds.noDesk')" />
       <template v-else>
         <SelectField
           v-if="data.length > 1"
           class="screen"
           :model-value="desk.id"
           :label="$t('funds.columns.unit')"
-          :options="data.map((it) => [it.id, it.name] as const)"
+          :options="data.map((it) => [it.id, it.merged ? $t('funds.merged', { name: it.name }) : it.name] as const)"
           @update:model-value="go($event, tab)"
         />
         <div class="choices screen" role="radiogroup" :aria-label="title">

@@ -8,7 +8,7 @@ import Statements from './Statements.vue'
 import Vouchers from './Vouchers.vue'
 
 const tabsOf = (desk: MoneyDesk) => [
-  ...(desk.finance || desk.leads ? ['balances', 'entries'] : []),
+  ...((desk.finance || desk.leads) && !desk.merged ? ['balances', 'entries'] : []),
   ...(desk.finance && desk.committee && desk.open ? ['vouchers', 'statements', 'closing'] : []),
 ]
 </script>

@@ -39,6 +39,7 @@ export default {
   problems: '{n} problem; nothing was imported | {n} problems; nothing was imported',
   checked: 'No problems. People: {n}. Sum of the bases in yuan: {amount}.',
   imported: 'Imported for {n} person. | Imported for {n} people.',
+  merged: '{name} (merged)',
   whose: 'Balances of',
   report: 'Yearly report',
   preTax: 'Pre-tax funds used this year: {used} of {limit} (1% of wages).',

@@ -36,6 +36,7 @@ export default {
   problems: '有 {n} 处问题，没有导入任何内容',
   checked: '没有问题：{n} 人，人民币基数合计 {amount}。',
   imported: '已导入 {n} 人的基数。',
+  merged: '{name}（已合并）',
   whose: '查看单位',
   report: '年度报告',
   preTax: '税前列支今年已用 {used}，限额 {limit}（工资总额的 1%）。',
