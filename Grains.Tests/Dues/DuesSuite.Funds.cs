@@ -103,6 +103,26 @@ public abstract partial class DuesSuite
     }
 
     [Fact]
+    public async Task A_policy_renames_and_closes_accounts_from_its_first_month()
+    {
+        var (policies, secretary) = (_scene.Get<DuesPolicies>(), _scene.Root.Secretary);
+        var next = DuesPolicy.Regulation with
+        {
+            Version = (await policies.Read(secretary)).Policies.Count, Since = July, Accounts = [new(FundAccount.Repairs, "设施修缮", Closed: true)],
+        };
+        Assert.Equal(Rulebook.FundsAccounts, await policies.Set(secretary, new(NewId(), next with { Accounts = [new(FundAccount.Dues, "", Closed: true)] })));
+        Done(await policies.Set(secretary, new(NewId(), next)));
+        await IncomeAsync(Branch, 100_00);
+        var spent = await _scene.EnterAsync(Branch, Spending(1) with { Account = FundAccount.Repairs });
+        Assert.Empty((await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
+
+        _scene.SetClock("2026-07-01");
+        Assert.Equal(Rulebook.FundsAccountClosed, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Repairs })).Refusal);
+        Assert.Equal(next.Accounts, (await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
+        await _scene.EnterAsync(Branch, new(NewId(), FundKind.Reverse, Subject: spent));
+    }
+
+    [Fact]
     public async Task A_handover_is_signed_by_both_finance_officers()
     {
         var handover = (await MakeAsync(Committee, new(NewId(), FundKind.Handover))).Result;

@@ -97,13 +97,13 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (member, policies) = (await _scene.MemberAsync(), _scene.Get<DuesPolicies>());
         await _scene.BaseAsync(member, 0, June, IncomeKind.Farmer);
-        var next = DuesPolicy.Regulation with { Version = 1, Since = June.AddMonths(1), FarmerFen = 1_00 };
+        var next = DuesPolicy.Regulation with { Version = (await policies.Read(member)).Policies.Count, Since = June.AddMonths(1), FarmerFen = 1_00 };
         Assert.Equal(Rulebook.PolicyOnly, await policies.Set(Committee.Secretary, new(NewId(), next)));
         Assert.Equal(Rulebook.DuesPolicy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { Since = June.AddDays(20) })));
         Done(await policies.Set(_scene.Root.Secretary, new(NewId(), next)));
         await _scene.OnAsync("2026-07-02");
         var dues = await _scene.Dues.Own(member);
-        Assert.Equal([(20, 0), (1_00, 1)], dues.Months[..2].Select(static it => ((int)it.Fen!, it.Policy)));
+        Assert.Equal([(20, 0), (1_00, next.Version)], dues.Months[..2].Select(static it => ((int)it.Fen!, it.Policy)));
         Assert.Contains(dues.Notices, static it => it.Kind == DuesNoticeKind.Amount);
     }
 

@@ -31,6 +31,7 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
             Source.Length: > 0 and <= DuesService.NoteMost, FarmerFen: >= 20 and <= 100, LeastFen: >= 1 and <= 100, RemitPercent: >= 0 and <= 100,
             ReportMonth: >= 1 and <= 12, BaseYears: >= 1 and <= 30, VoucherYears: >= 10 and <= 100,
         } || policy.Since <= calendar.DateOf(now) ? Rulebook.DuesPolicy
+            : !AccountRule.AreValid(policy.Accounts ?? []) ? Rulebook.FundsAccounts
             : policy.Version != (await directory.Map()).Policies.Count ? Rulebook.FundsState
             : new Changes().Must($"insert into dues_policy (version, body) values ({policy.Version}, {JsonSerializer.Serialize(policy)})")
                 .Must(Billing.Again(calendar.DateOf(now).FirstOfMonth())).Audit(DuesActions.Policy, "", $"{policy.Version}");

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Funds;
 using Grains.Payments;
 
 namespace Grains.Dues;
@@ -24,11 +25,13 @@ public sealed record ExchangeRate(string Currency, DateOnly Month, long Milliont
 /// <param name="ReportMonth">The yearly report is presented by the end of this month.</param>
 public sealed record DuesPolicy(
     int Version, DateOnly Since, string Source, long FarmerFen, long LeastFen, bool Yearly, bool Foreign, bool AbroadRests, bool RetiredByBranch,
-    int RemitPercent, int ReportMonth, int BaseYears, int VoucherYears)
+    int RemitPercent, int ReportMonth, int BaseYears, int VoucherYears, AccountRule[]? Accounts = null)
 {
     public static readonly DuesPolicy Regulation = new(
         0, new DateOnly(2017, 4, 1), "中组发〔2008〕3号，组电明字〔2017〕5号", FarmerFen: 20, LeastFen: 20, Yearly: false, Foreign: true, AbroadRests: true,
         RetiredByBranch: true, RemitPercent: 20, ReportMonth: 3, BaseYears: 3, VoucherYears: 30);
+
+    public AccountRule? RuleOf(FundAccount? account) => Accounts?.FirstOrDefault(it => it.Account == account);
 }
 
 /// <summary>Why a month costs what it does, before relief.</summary>

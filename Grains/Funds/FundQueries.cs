@@ -45,7 +45,9 @@ public sealed record FundsView(
 public sealed record FundReport(string Node, string Name, SourceReport[] Sources, bool Withheld, int Members, int Paid);
 
 /// <summary>The report of an organisation, and of the committee that holds its dues. Members see closed years only.</summary>
-public sealed record FundReportView(int[] Years, int Year, bool Closed, DateOnly PresentBy, DateTimeOffset? PresentedAt, bool MayPresent, FundReport[] Reports);
+/// <param name="Accounts">The changes to the chart of accounts at the end of the year, or today.</param>
+public sealed record FundReportView(
+    int[] Years, int Year, bool Closed, DateOnly PresentBy, DateTimeOffset? PresentedAt, bool MayPresent, FundReport[] Reports, AccountRule[] Accounts);
 
 [method: ExplicitConstructor]
 internal sealed record PayerCount(int Members, int Paid, int Any);
@@ -145,7 +147,9 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
         }
 
         var presented = await database.First<DateTimeOffset?>($"select at from fund_entry where node = {node.Id} and kind = 'Present' and year = {year}");
-        return new FundReportView(years, year, closed.Contains(year), PresentBy(rights.Map, year), presented, presented is null && closed.Contains(year) && rights.Leads(id), [.. reports]);
+        return new FundReportView(
+            years, year, closed.Contains(year), PresentBy(rights.Map, year), presented, presented is null && closed.Contains(year) && rights.Leads(id), [.. reports],
+            rights.Map.PolicyOf(year < Today.Year ? new DateOnly(year, 12, 1) : Today).Accounts ?? []);
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)

@@ -33,6 +33,7 @@ public sealed class FundService(
             by.Member, by.Name, now, needs));
         var needsMemo = kind == FundKind.Income || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
         refusal ??= Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost || (needsMemo && it.Memo.Length == 0) ? Rulebook.DuesNote
+            : UsesClosedAccount(rights.Map, it) ? Rulebook.FundsAccountClosed
             : it.Once is not null && await database.First<string>($"select id from fund_entry where once = {it.Once}") is not null ? Rulebook.FundsTwice
             : null;
         if (refusal is not null)
@@ -84,6 +85,11 @@ public sealed class FundService(
         : null;
 
     private static (Refusal?, FundEntry) IfAny(FundEntry it) => (it.Fen > 0 ? null : Rulebook.FundsNothing, it);
+
+    /// <summary>Money that was allocated before its account was closed can still be spent.</summary>
+    private bool UsesClosedAccount(BooksMap map, FundEntry it) =>
+        it is { Kind: FundKind.Income or FundKind.Ask or FundKind.Allocate } or { Kind: FundKind.Spend, Subject: null }
+        && map.PolicyOf(calendar.DateOf(it.At)).RuleOf(it.Account) is { Closed: true };
 
     /// <summary>Takes from the request what the kind needs, and works out the amounts that nobody types.</summary>
     private async Task<(Refusal?, FundEntry)> Complete(BooksState books, MakeFundEntry asked, FundEntry it)

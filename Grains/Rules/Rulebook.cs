@@ -443,6 +443,8 @@ public static class Rulebook
     public static readonly Refusal DuesRate = new("dues.rate", "请填写三位字母的外币代码、月份（最晚下个月）和汇率。", "Please give a three-letter foreign currency code, a month (next month at the latest) and the rate.", 400);
     public static readonly Refusal DuesStatementLate = new("dues.statement-late", "支付机构还没有给出全部对账单，系统会继续获取。", "The provider hasn't delivered every statement yet. Hub will keep trying.");
     public static readonly Refusal DuesVoidOrder = new("dues.void-order", "后来的收据补退过这几个月的差额，请先作废那一张。", "A later receipt adjusted these months. Please void that one first.");
+    public static readonly Refusal FundsAccountClosed = new("funds.account-closed", "这个科目已经停用，请另选一个。", "This account is no longer in use. Please choose another.", 400);
+    public static readonly Refusal FundsAccounts = new("funds.accounts", "每个科目只能列一次，名称最多 20 个字；只有手工记账的收支科目可以停用。", "List each account once, with a name of at most 20 characters. Only income and spending accounts that officers choose can be closed.", 400);
     public static readonly Refusal FundsCash = new("funds.cash", "盘点的现金与账面不符，请核对后再结账。", "The cash you counted differs from the books. Please check before closing.");
     public static readonly Refusal FundsDecision = new("funds.decision", "支出须有集体决定（已签字的会议记录或决定日期）和票据。", "Spending needs a collective decision (signed minutes or its date) and a document.", 400);
     public static readonly Refusal FundsEarmarked = new("funds.earmarked", "专款只能用于指定用途，请选择对应的专款和用途。", "Allocated money pays only for its purpose. Please choose the matching allocation and purpose.");

@@ -23,7 +23,7 @@ internal static class FundWorkbook
         {
             foreach (var it in source.Incomes.Concat(source.Uses))
             {
-                workbook.Row([name, NameOf(source.Source), Balances.IsUse(it.Account) ? "支出" : "收入", NameOf(it.Account), Yuan(it.Fen)]);
+                workbook.Row([name, NameOf(source.Source), Balances.IsUse(it.Account) ? "支出" : "收入", NameOf(it.Account, view), Yuan(it.Fen)]);
             }
         }
 
@@ -36,7 +36,7 @@ internal static class FundWorkbook
         workbook.Row(["日期", "凭证号", "摘要", "科目", "借方", "贷方", "单位", "来源"]);
         await foreach (var it in lines)
         {
-            workbook.Row([$"{it.Day:O}", $"{it.Month:yyyyMM}-{it.Number:D4}", it.Memo, NameOf(it.Account), Yuan(Math.Max(it.Fen, 0)), Yuan(Math.Max(-it.Fen, 0)), it.Name, NameOf(it.Source)]);
+            workbook.Row([$"{it.Day:O}", $"{it.Month:yyyyMM}-{it.Number:D4}", it.Memo, NameOf(it.Account, view), Yuan(Math.Max(it.Fen, 0)), Yuan(Math.Max(-it.Fen, 0)), it.Name, NameOf(it.Source)]);
         }
     }
 
@@ -44,6 +44,8 @@ internal static class FundWorkbook
     {
         FundSource.Dues => "党费", FundSource.State => "财政支持", FundSource.PreTax => "税前列支", _ => "企业自筹",
     };
+
+    private static string NameOf(FundAccount account, FundReportView view) => Array.Find(view.Accounts, it => it.Account == account && it.Name.Length > 0)?.Name ?? NameOf(account);
 
     private static string NameOf(FundAccount account) => account switch
     {

@@ -13,7 +13,7 @@ import SelectField from './SelectField.vue'
 import { useFigures } from './useFigures'
 
 /** 党费公开: a year of each source, without names. Printed, it is the A4 report. */
-const { t, date } = useMoney()
+const { t, date, accountName } = useMoney()
 const id = String(useRoute().query.node ?? useSession().me?.nodePath.at(-1)?.id)
 const year = ref<number>()
 const report = useFigures(() => get('/api/nodes/{id}/funds/report', { id, year: year.value }), [year])
@@ -26,14 +26,15 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
 
 const isUsed = (it: SourceReport) => it.opening || it.incomes.length || it.uses.length
 const parts = (sums: SourceReport['uses']) =>
-  sums.map((it) => ({ key: `accounts.${it.account}`, fen: it.fen }))
+  sums.map((it) => ({ name: accountName(it.account, report.data?.accounts), fen: it.fen, part: true }))
+const total = (key: string, fen: number) => ({ name: t(`dues.report.${key}`), fen, part: false })
 const rowsOf = (it: SourceReport) => [
-  { key: 'report.opening', fen: it.opening },
-  { key: 'report.income', fen: it.income },
+  total('opening', it.opening),
+  total('income', it.income),
   ...parts(it.incomes),
-  { key: 'report.use', fen: it.use },
+  total('use', it.use),
   ...parts(it.uses),
-  { key: 'report.closing', fen: it.closing },
+  total('closing', it.closing),
 ]
 </script>
 
@@ -74,11 +75,11 @@ const rowsOf = (it: SourceReport) => [
             </thead>
             <tbody>
               <tr
-                v-for="row in rowsOf(source)"
-                :key="row.key"
-                :class="{ 'part small quiet': row.key.startsWith('accounts') }"
+                v-for="(row, index) in rowsOf(source)"
+                :key="index"
+                :class="{ 'part small quiet': row.part }"
               >
-                <th scope="row">{{ t(`dues.${row.key}`) }}</th>
+                <th scope="row">{{ row.name }}</th>
                 <td class="number">{{ yuan(row.fen) }}</td>
               </tr>
             </tbody>

@@ -1,4 +1,4 @@
-import type { DuesBase } from '@/shared/api/schema'
+import type { AccountRule, DuesBase } from '@/shared/api/schema'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 
@@ -48,6 +48,8 @@ export function useMoney() {
     month,
     span,
     amount,
+    accountName: (account: string, rules?: AccountRule[]) =>
+      rules?.find((it) => it.account === account)?.name || format.t(`dues.accounts.${account}`),
     baseText: ({ kind, fen, currency }: DuesBase) =>
       [
         format.t(`dues.incomes.${kind}`),

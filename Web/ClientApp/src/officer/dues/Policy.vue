@@ -10,6 +10,7 @@ import MoneyField from '@/member/dues/MoneyField.vue'
 import MonthField from '@/member/dues/MonthField.vue'
 import TextField from '@/member/dues/TextField.vue'
 import { useFigures } from '@/member/dues/useFigures'
+import AccountFields from './AccountFields.vue'
 
 const NUMBERS = [
   ['farmerFen', 20, 100],
@@ -75,6 +76,10 @@ async function save(requestId: string) {
             [t('funds.policy.source'), it.source],
             ...NUMBERS.map(([key]) => [t(`funds.policy.${key}`), `${it[key]}`]),
             ...SWITCHES.map((key) => [t(`funds.policy.${key}`), it[key] ? t('funds.yes') : t('funds.no')]),
+            ...(it.accounts ?? []).map(({ account, name, closed }) => [
+              `${t('funds.columns.account')} · ${t(`dues.accounts.${account}`)}`,
+              closed ? `${name} ${t('funds.policy.closed')}` : name,
+            ]),
           ]"
         />
       </details>
@@ -102,6 +107,7 @@ async function save(requestId: string) {
       <label v-for="key in SWITCHES" :key="key"
         ><input v-model="policy[key]" type="checkbox" /> {{ t(`funds.policy.${key}`) }}</label
       >
+      <AccountFields v-model="policy.accounts" />
     </FormSheet>
     <FormSheet
       v-if="rate"

@@ -8,9 +8,11 @@ import { useMoney, yuan } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import { useFigures } from '@/member/dues/useFigures'
 import ConcernRow from '@/member/now/ConcernRow.vue'
+import { useAccounts } from './useAccounts'
 
 const props = defineProps<{ id: string }>()
 const { t, say, month, date } = useMoney()
+const { nameOf } = useAccounts()
 const books = useFigures(async () => (await get('/api/nodes/{id}/funds', { id: props.id })).books!)
 const closing = ref<{ month: string; cash?: number }>()
 
@@ -39,7 +41,7 @@ async function close(requestId: string) {
       >
         {{ t('funds.close') }}
       </button>
-      <FactList :rows="data.accounts.map((it) => [t(`dues.accounts.${it.account}`), yuan(it.fen)])" />
+      <FactList :rows="data.accounts.map((it) => [nameOf(it.account), yuan(it.fen)])" />
     </section>
     <section v-if="data.closed.length" class="card stack">
       <h2>{{ t('funds.closed') }}</h2>

@@ -7,9 +7,11 @@ import { useMoney } from '@/member/dues/money'
 import type { Draft } from './entries'
 import EntrySheet from './EntrySheet.vue'
 import Paged from './Paged.vue'
+import { useAccounts } from './useAccounts'
 
 const props = defineProps<{ id: string; finance: boolean }>()
 const { t, amount, date } = useMoney()
+const { nameOf } = useAccounts()
 const read = (page: number) => get('/api/nodes/{id}/funds/entries', { id: props.id, page })
 const signing = ref<{ entry: FundEntry; step: string }>()
 const draft = ref<Draft>()
@@ -58,7 +60,7 @@ async function sign(requestId: string) {
           {{
             joined(
               t(`dues.sources.${it.entry.source}`),
-              it.entry.account && t(`dues.accounts.${it.entry.account}`),
+              it.entry.account && nameOf(it.entry.account),
               it.entry.document,
               it.entry.decidedOn && `${t('funds.decidedOn')} ${date(it.entry.decidedOn)}`,
             )

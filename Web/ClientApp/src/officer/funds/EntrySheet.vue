@@ -10,10 +10,12 @@ import MoneyField from '@/member/dues/MoneyField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
 import TextField from '@/member/dues/TextField.vue'
 import { accountsOf, FIELDS, SOURCES, UNSIGNED, type Draft } from './entries'
+import { useAccounts } from './useAccounts'
 
 const props = withDefaults(defineProps<{ draft: Draft; below?: BalanceLine[] }>(), { below: () => [] })
 const emit = defineEmits<{ close: [] }>()
 const { t, options } = useMoney()
+const { nameOf, isClosed } = useAccounts()
 const [route, router] = [useRoute(), useRouter()]
 const { node, ...draft } = props.draft
 const has = (field: string) => FIELDS[draft.kind]?.includes(field)
@@ -27,7 +29,7 @@ const form = reactive({
   target: has('target') ? targets[0]?.node : undefined,
   ...draft,
 })
-const accounts = computed(() => accountsOf(form.kind, form.source))
+const accounts = computed(() => accountsOf(form.kind, form.source).filter((it) => draft.subject || !isClosed(it)))
 watchEffect(() => (form.account = accounts.value.find((it) => it === form.account) ?? accounts.value[0]))
 
 async function save(requestId: string) {
@@ -67,7 +69,7 @@ async function save(requestId: string) {
       v-if="accounts.length"
       v-model="form.account"
       :label="t('funds.columns.account')"
-      :options="options('dues.accounts', accounts)"
+      :options="accounts.map((it) => [it, nameOf(it)] as const)"
     />
     <MoneyField v-if="has('fen')" v-model="form.fen" :label="t('funds.columns.sum')" />
     <BigAmount v-else-if="form.fen" :fen="form.fen" />

@@ -6,9 +6,11 @@ import { monthFromNow, useMoney, yuan } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import FigureTable from './FigureTable.vue'
 import Paged from './Paged.vue'
+import { useAccounts } from './useAccounts'
 
 const props = defineProps<{ id: string }>()
 const { t } = useMoney()
+const { nameOf } = useAccounts()
 const month = ref(monthFromNow())
 const read = (page: number) => get('/api/books/{id}/vouchers', { id: props.id, month: month.value, page })
 
@@ -17,7 +19,7 @@ const rowOf = (it: VoucherLine, at: number, all: VoucherLine[]) => [
   ...(all[at - 1]?.number === it.number
     ? ['', '', '']
     : [it.day.slice(5).replace('-', '/'), it.number, it.memo]),
-  t(`dues.accounts.${it.account}`),
+  nameOf(it.account, it.month),
   it.name,
   t(`dues.sources.${it.source}`),
   it.fen > 0 ? yuan(it.fen) : '',

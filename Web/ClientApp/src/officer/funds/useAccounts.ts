@@ -1,0 +1,14 @@
+import { get } from '@/shared/api/http'
+import { today, useMoney } from '@/member/dues/money'
+import { useFigures } from '@/member/dues/useFigures'
+
+/** The chart of accounts under the policy of a day. */
+export function useAccounts() {
+  const { accountName } = useMoney()
+  const all = useFigures(() => get('/api/dues/policies'), [], [])
+  const rulesOn = (day: string) => all.data?.policies.filter((it) => it.since <= day).at(-1)?.accounts
+  return {
+    nameOf: (account: string, day = today()) => accountName(account, rulesOn(day)),
+    isClosed: (account: string) => rulesOn(today())?.some((it) => it.account === account && it.closed),
+  }
+}
