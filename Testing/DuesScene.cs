@@ -1,6 +1,8 @@
 using System.Globalization;
+using Grains.Commands;
 using Grains.Dues;
 using Grains.Funds;
+using Grains.Media;
 using Grains.Organisation;
 using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
@@ -96,10 +98,17 @@ public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
 
     public async Task<DuesWorklist> WorklistAsync(Actor officer) => (await Get<DuesDesk>().Read(officer, officer.Offices[0].Node, null))!.Worklist;
 
+    /// <summary>Spending that names no upload gets one.</summary>
+    public async Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => await Get<FundService>().Make(
+        at.Finance, at.Id, entry is { Kind: FundKind.Spend, Attachment: null } ? entry with { Attachment = await InvoiceAsync(at.Finance) } : entry);
+
+    public async Task<string> InvoiceAsync(Actor owner) =>
+        (await Get<MediaStore>().SaveAsync(new NewMedia(owner.Member, null, MediaPurpose.Invoice, null, "application/pdf", 0, 0), new MemoryStream([1]))).Id;
+
     /// <summary>The finance officer makes an entry and, where it needs that, the secretary signs it.</summary>
     public async Task<string> EnterAsync(DuesUnit at, MakeFundEntry entry)
     {
-        var (refusal, id) = await Get<FundService>().Make(at.Finance, at.Id, entry with { Memo = entry.Memo ?? "说明" });
+        var (refusal, id) = await MakeAsync(at, entry with { Memo = entry.Memo ?? "说明" });
         Done(refusal);
         Done(await Funds.Entry(id) is { State: FundState.Pending } ? await SignAsync(at.Secretary, id) : null);
         return id;

@@ -48,7 +48,8 @@ public abstract partial class DuesSuite
     public async Task Spending_needs_a_decision_a_document_and_a_second_person_even_for_who_holds_both_posts()
     {
         await IncomeAsync(Branch, 100_00);
-        foreach (var lacking in new[] { Spending(1) with { DecidedOn = null }, Spending(1) with { Document = " " }, Spending(1) with { Minutes = "g-unsigned" } })
+        var (whole, anothers) = (Spending(1), await _scene.InvoiceAsync(_scene.Root.Finance));
+        foreach (var lacking in new[] { whole with { DecidedOn = null }, whole with { Attachment = "" }, whole with { Attachment = anothers }, whole with { Minutes = "g-unsigned" } })
         {
             Assert.Equal(Rulebook.FundsDecision, (await MakeAsync(Branch, lacking)).Refusal);
         }
@@ -237,7 +238,7 @@ public abstract partial class DuesSuite
 
     private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);
 
-    private Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.Get<FundService>().Make(at.Finance, at.Id, entry);
+    private Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.MakeAsync(at, entry);
 
     private Task<string> IncomeAsync(DuesUnit at, long fen, FundSource source = FundSource.Company) => _scene.EnterAsync(at, new(NewId(), FundKind.Income, source, FundAccount.Other, fen));
 }

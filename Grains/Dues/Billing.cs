@@ -71,6 +71,7 @@ public sealed class Billing(
                     or not exists (select 1 from dues_month m where m.member = dues_base.member and m.month >= {bases}))
                 """)
             .May($"delete from dues_request where kind in ('Base', 'OwnBase') and since < {bases}")
+            .May($"update fund_entry set attachment = null where id in ({old})")
             .May($"delete from voucher_line where voucher in ({old})")
             .May($"delete from voucher where id in ({old})");
     }

@@ -58,7 +58,8 @@ public enum FundSigner
 public sealed record FundEntry(
     string Id, FundKind Kind, FundState State, string Node, FundSource Source, long? Fen, string Memo, string Document, [property: JsonIgnore] string MadeBy, string MadeName,
     DateTimeOffset At, FundSigner Needs, string? Target = null, FundAccount? Account = null, DateOnly? DecidedOn = null, string? Subject = null, int? Year = null,
-    [property: JsonIgnore] string? Once = null, [property: JsonIgnore] bool Guarded = false, string? SignedName = null, DateTimeOffset? SentAt = null)
+    [property: JsonIgnore] string? Once = null, [property: JsonIgnore] bool Guarded = false, string? SignedName = null, DateTimeOffset? SentAt = null,
+    string? Attachment = null, string? Minutes = null)
 {
     internal long Amount => Fen ?? 0;
 
@@ -80,9 +81,10 @@ public sealed record FundEntry(
 /// <summary>Each kind reads the fields it needs.</summary>
 /// <param name="Document">The number of the invoice or other paper.</param>
 /// <param name="Minutes">A gathering with signed minutes, instead of <paramref name="DecidedOn"/>.</param>
+/// <param name="Attachment">The id of the uploaded invoice or other paper.</param>
 public sealed record MakeFundEntry(
     string? RequestId, FundKind? Kind, FundSource? Source = null, FundAccount? Account = null, long? Fen = null, string? Memo = null, string? Document = null,
-    DateOnly? DecidedOn = null, string? Minutes = null, string? Target = null, string? Subject = null, int? Year = null, int? Percent = null);
+    DateOnly? DecidedOn = null, string? Minutes = null, string? Target = null, string? Subject = null, int? Year = null, int? Percent = null, string? Attachment = null);
 
 /// <summary>Signs, refuses or withdraws a pending entry, or confirms that money in transit has arrived.</summary>
 /// <param name="From">The state in which the signer saw it.</param>

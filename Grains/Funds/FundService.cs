@@ -9,7 +9,8 @@ namespace Grains.Funds;
 
 /// <summary>Makes and signs fund entries. Nothing reaches the ledger before the last signature, and everything is checked again then.</summary>
 public sealed class FundService(
-    CommandRunner commands, HubDatabase database, BooksDirectory directory, FundQueries queries, FundPostings postings, Receipts receipts, Orders orders, HubCalendar calendar) : IFeature
+    CommandRunner commands, HubDatabase database, BooksDirectory directory, FundQueries queries, FundPostings postings, SpendingEvidence evidence,
+    Receipts receipts, Orders orders, HubCalendar calendar) : IFeature
 {
     /// <summary>Answers the entry's id.</summary>
     public Task<Outcome> Make(Actor by, string node, MakeFundEntry asked) => commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
@@ -45,9 +46,10 @@ public sealed class FundService(
         var posted = await postings.Post(books, it, now);
         return posted.Refusal is not null && (finance || it.Node != books.Id || it.Source != FundSource.Dues) ? posted : books.Claim()
             .Must($"""
-                insert into fund_entry (id, kind, state, node, target, source, account, fen, guarded, memo, document, decided_on, subject, year, once, needs, made_by, made_name, at)
+                insert into fund_entry (id, kind, state, node, target, source, account, fen, guarded, memo, document, decided_on,
+                    attachment, minutes, subject, year, once, needs, made_by, made_name, at)
                 values ({it.Id}, {kind}, {it.State}, {it.Node}, {it.Target}, {it.Source}, {it.Account}, {it.Fen}, {it.Guarded}, {it.Memo}, {it.Document}, {it.DecidedOn},
-                    {it.Subject}, {it.Year}, {it.Once}, {needs}, {by.Member}, {by.Name}, {now})
+                    {it.Attachment}, {it.Minutes}, {it.Subject}, {it.Year}, {it.Once}, {needs}, {by.Member}, {by.Name}, {now})
                 """)
             .Then(needs == FundSigner.Nobody ? posted : new Changes())
             .Then(await directory.TellDesks(rights.Map, it.Node, it.Target)).Audit(FundActions.Enter, it.Id).Answer(it.Id);
@@ -108,8 +110,7 @@ public sealed class FundService(
                 return (amount ?? (asked.Account is not (FundAccount.Interest or FundAccount.Other or FundAccount.FromAbove) ? Rulebook.Invalid
                     : !isCommittee && it.Source == FundSource.Dues ? Rulebook.FundsLevel : null), typed);
             case FundKind.Spend:
-                var decided = asked.Minutes is null ? asked.DecidedOn : await SignedOn(map, it.Node, asked.Minutes);
-                return (amount ?? AskPurpose(typed) ?? (decided <= today && it.Document.Length > 0 ? null : Rulebook.FundsDecision), typed with { DecidedOn = decided, Subject = asked.Subject });
+                return (amount ?? AskPurpose(typed)) is { } invalid ? (invalid, it) : await evidence.Attach(map, asked, typed with { Subject = asked.Subject });
             case FundKind.Ask:
                 var above = map.Above(it.Node)?.Id;
                 return (amount ?? AskPurpose(typed) ?? (above is null || (asked.Target ?? above) != above ? Rulebook.FundsLevel : null), typed with { Target = above });
@@ -153,9 +154,4 @@ public sealed class FundService(
                 return (Rulebook.FundsLevel, it);
         }
     }
-
-    private async Task<DateOnly?> SignedOn(BooksMap map, string node, string gathering) => await database.First<DateTimeOffset?>($"""
-        select g.opened_at from gathering g join minutes m on m.gathering = g.id
-        where g.id = {gathering} and m.signed_at is not null and g.node in {map.Upwards(node).Select(static it => it.Id).ToArray()}
-        """) is { } at ? calendar.DateOf(at) : null;
 }

@@ -20,6 +20,8 @@ public enum MediaPurpose
     Thumb,
     /// <summary>A picture in a study item's text.</summary>
     Illustration,
+    /// <summary>The document behind an entry of spending.</summary>
+    Invoice,
     Voice,
     Video,
     File,
@@ -112,6 +114,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 where e.consultation = m.consultation and e.kind = 'Message' and e.author = m.owner
                     and e.body like '%"media":"' || m.id || '"%')
             and not exists (select 1 from meeting_paper e where e.media = m.id)
+            and not exists (select 1 from fund_entry e where e.attachment = m.id)
             and not exists (select 1 from transfer_paper e where e.transfer = m.transfer and e.media = m.id)
             and not exists (select 1 from lesson e where e.media = m.id)
         order by m.created_at limit @Count

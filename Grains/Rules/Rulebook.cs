@@ -446,7 +446,8 @@ public static class Rulebook
     public static readonly Refusal FundsAccountClosed = new("funds.account-closed", "这个科目已经停用，请另选一个。", "This account is no longer in use. Please choose another.", 400);
     public static readonly Refusal FundsAccounts = new("funds.accounts", "每个科目只能列一次，名称最多 20 个字；只有手工记账的收支科目可以停用。", "List each account once, with a name of at most 20 characters. Only income and spending accounts that officers choose can be closed.", 400);
     public static readonly Refusal FundsCash = new("funds.cash", "盘点的现金与账面不符，请核对后再结账。", "The cash you counted differs from the books. Please check before closing.");
-    public static readonly Refusal FundsDecision = new("funds.decision", "支出须有集体决定（已签字的会议记录或决定日期）和票据。", "Spending needs a collective decision (signed minutes or its date) and a document.", 400);
+    public static readonly Refusal FundsDecision = new("funds.decision", "支出须有集体决定（已签字的会议记录或决定日期），并上传票据。", "Spending needs a collective decision (signed minutes or its date) and an uploaded document.", 400);
+    public static readonly Refusal FundsDocument = new("funds.document", "票据须是图片或 PDF，不超过 10 MB。", "The document must be a picture or a PDF of at most 10 MB.", 400);
     public static readonly Refusal FundsEarmarked = new("funds.earmarked", "专款只能用于指定用途，请选择对应的专款和用途。", "Allocated money pays only for its purpose. Please choose the matching allocation and purpose.");
     public static readonly Refusal FundsFew = new("funds.few", "这个支部交党费的不足 5 人，返还金额会泄露个人收入，请改用下拨专款。", "Fewer than five people paid in this branch, so a return would disclose their income. Please allocate an amount instead.");
     public static readonly Refusal FundsFirstMonth = new("funds.first-month", "起始月份须在过去两年到今后一年之间。", "The first month must be between two years ago and a year from now.", 400);

@@ -5,6 +5,7 @@ using Grains.Accounts;
 using Grains.Dues;
 using Grains.Funds;
 using Grains.Inbox;
+using Grains.Media;
 using Grains.Payments;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
@@ -77,7 +78,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         Assert.True(await Bank.CallBack(await Bank.Pay(order)));
         Assert.True((await OwnAsync()).Receipts is [{ Number: 1, Fen: 50_00, Capitals: "伍拾元整", Name: "顾心萱", Branch: "一支部" }]);
         var everything = new MakeFundEntry(NewId(), FundKind.Spend, FundSource.Dues, FundAccount.Materials, 50_00, "买书", "发票", June);
-        Assert.Equal(Rulebook.FundsShort, (await _scene.Get<FundService>().Make(Books.Finance, Books.Id, everything)).Refusal);
+        Assert.Equal(Rulebook.FundsShort, (await _scene.MakeAsync(Books, everything)).Refusal);
 
         _scene.SetClock("2026-06-11 10:00");
         Done(await FetchAsync());
@@ -377,6 +378,39 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         Assert.Matches(@"^东区党委 党费 100(\.00)? 50(\.00)? 20.01 129.99$", sheets[0][1]);
         Assert.Equal("日期 凭证号 摘要 科目 借方 贷方 单位 来源", sheets[2][0]);
         Assert.StartsWith("2027-01-10 202701-0002 买书 教育资料 20.01 0", sheets[2][3], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Spending_cites_signed_minutes_and_keeps_its_uploaded_document_for_the_officers_who_oversee_it()
+    {
+        var (branch, meeting, pdf) = (_scene.Branch, TestGatherings.NewId(), "%PDF-1.7 发票"u8.ToArray());
+        using var finance = await SignInAsync(branch.Finance);
+        using var secretary = await SignInAsync(branch.Secretary);
+        using var member = await SignInAsync(_member);
+        await _scene.Database.Execute($"""
+            insert into gathering (id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at, state, opened_at, closes_at,
+                closed_at, slow_seconds, epoch, head, fence, alive_at, frozen)
+            values ({meeting}, {branch.Id}, {branch.Node.Path}, '一支部', 0, 'Flash', '培训经费', 0, '', '', 0, 0, 'Closed', {Bank.Now}, 0, {Bank.Now}, 0, '', 0, 0, 0, 1)
+            """);
+        await _scene.Database.Execute($"insert into minutes (gathering, version, at, body) values ({meeting}, 1, 0, '')");
+        Assert.Empty(await MinutesAsync(branch.Secretary));
+        await _scene.Database.Execute($"update minutes set signed_at = {Bank.Now} where gathering = {meeting}");
+        Assert.NotEmpty(Assert.Single(await MinutesAsync(branch.Secretary)).Topic);
+        Assert.Empty(Assert.Single(await MinutesAsync(branch.Finance)).Topic);
+
+        (await UploadAsync("<script>"u8.ToArray())).Expect(HttpStatusCode.BadRequest, "funds.document");
+        var (used, unused) = ((await UploadAsync(pdf)).Json.GetProperty("id").GetString(), (await UploadAsync(Pictures.Png(8, 8))).Json.GetProperty("id").GetString());
+        await _scene.EnterAsync(branch, new(NewId(), FundKind.Income, FundSource.Company, FundAccount.Other, 1));
+        var entry = await _scene.EnterAsync(branch, new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, 1, Minutes: meeting, Attachment: used));
+        Assert.True(await _scene.Funds.Entry(entry) is { DecidedOn: { Month: 6, Day: 10 }, Minutes: not null });
+        Assert.Equal(pdf, (await secretary.GetAsync($"/api/funds/entries/{entry}/document")).Bytes);
+        (await member.GetAsync($"/api/funds/entries/{entry}/document")).Expect(HttpStatusCode.NotFound);
+        (await member.GetAsync($"/api/media/{used}")).Expect(HttpStatusCode.NotFound);
+        Assert.Equal([unused], new[] { used, unused }.Intersect(await _scene.Get<MediaStore>().OrphansAsync(DateTimeOffset.UnixEpoch, Bank.Now.AddDays(1), 100)));
+
+        Task<Reply> UploadAsync(byte[] file) => finance.SendAsync(new(HttpMethod.Post, $"/api/nodes/{branch.Id}/funds/documents") { Content = new ByteArrayContent(file) });
+
+        async Task<IReadOnlyList<CitableMinutes>> MinutesAsync(Actor reader) => (await _scene.Get<SpendingEvidence>().Minutes(reader, branch.Id))!;
     }
 
     private static List<List<string>> Sheets(Reply workbook)

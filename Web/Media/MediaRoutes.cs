@@ -147,7 +147,8 @@ public sealed class MediaRoutes : IRoutes
         var headers = context.Response.Headers;
         var tag = $"\"{row.Sha256}\"";
         headers.ContentSecurityPolicy = SecurityHeaders.Sandbox;
-        headers.ContentDisposition = row.Purpose == MediaPurpose.File ? new ContentDispositionHeaderValue("attachment") { FileNameStar = row.Name }.ToString() : "inline";
+        headers.ContentDisposition = row is { Purpose: MediaPurpose.File } or { Purpose: MediaPurpose.Invoice, Name: not null }
+            ? new ContentDispositionHeaderValue("attachment") { FileNameStar = row.Name }.ToString() : "inline";
         headers.CacheControl = AskAgain;
         headers.ETag = tag;
         if (context.Request.Headers.IfNoneMatch.ToString().Contains(tag, StringComparison.Ordinal))

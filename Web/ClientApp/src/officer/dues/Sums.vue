@@ -29,14 +29,7 @@ function sumOf({ fen, below }: DuesSum) {
       :words="['unit']"
       :numbers="['paid', 'unpaid', 'sum']"
       :depths="data.sums.map((it) => it.depth)"
-      :rows="
-        data.sums.map((it) => [
-          it.name,
-          it.paid,
-          it.members - it.paid,
-          sumOf(it),
-        ])
-      "
+      :rows="data.sums.map((it) => [it.name, it.paid, it.members - it.paid, sumOf(it)])"
     />
     <p v-if="data.sums.some((it) => it.below)" class="small quiet">{{ $t('funds.rangeLine') }}</p>
     <p class="small quiet">{{ $t('funds.fewLine') }}</p>

@@ -32,7 +32,9 @@ const go = (node: string, to: string) => router.replace({ query: { node, tab: to
           class="screen"
           :model-value="desk.id"
           :label="$t('funds.columns.unit')"
-          :options="data.map((it) => [it.id, it.merged ? $t('funds.merged', { name: it.name }) : it.name] as const)"
+          :options="
+            data.map((it) => [it.id, it.merged ? $t('funds.merged', { name: it.name }) : it.name] as const)
+          "
           @update:model-value="go($event, tab)"
         />
         <div class="choices screen" role="radiogroup" :aria-label="title">

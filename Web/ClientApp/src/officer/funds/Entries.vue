@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { get, post } from '@/shared/api/http'
+import { get, link, post } from '@/shared/api/http'
 import type { FundEntry, FundEntryView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useMoney } from '@/member/dues/money'
@@ -62,9 +62,21 @@ async function sign(requestId: string) {
               t(`dues.sources.${it.entry.source}`),
               it.entry.account && nameOf(it.entry.account),
               it.entry.document,
+              it.entry.minutes && t('funds.byMinutes'),
               it.entry.decidedOn && `${t('funds.decidedOn')} ${date(it.entry.decidedOn)}`,
             )
           }}
+        </p>
+        <p v-if="it.entry.attachment" class="row small">
+          <a
+            class="link"
+            :href="link('/api/funds/entries/{id}/document', { id: it.entry.id })"
+            target="_blank"
+            >{{ t('funds.viewDocument') }}</a
+          >
+          <RouterLink v-if="it.entry.minutes && !finance" class="link" :to="`/minutes/${it.entry.minutes}`">{{
+            t('funds.minutes')
+          }}</RouterLink>
         </p>
         <div class="row">
           <p class="small quiet who">

@@ -5,11 +5,12 @@ import { post } from '@/shared/api/http'
 import type { BalanceLine } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import BigAmount from '@/member/dues/BigAmount.vue'
-import { today, useMoney } from '@/member/dues/money'
+import { useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
 import TextField from '@/member/dues/TextField.vue'
 import { accountsOf, FIELDS, SOURCES, UNSIGNED, type Draft } from './entries'
+import EvidenceFields from './EvidenceFields.vue'
 import { useAccounts } from './useAccounts'
 
 const props = withDefaults(defineProps<{ draft: Draft; below?: BalanceLine[] }>(), { below: () => [] })
@@ -25,17 +26,21 @@ const form = reactive({
   memo: '',
   document: '',
   decidedOn: '',
+  minutes: '',
+  attachment: '',
   percent: 100,
   target: has('target') ? targets[0]?.node : undefined,
   ...draft,
 })
-const accounts = computed(() => accountsOf(form.kind, form.source).filter((it) => draft.subject || !isClosed(it)))
+const accounts = computed(() =>
+  accountsOf(form.kind, form.source).filter((it) => draft.subject || !isClosed(it)),
+)
 watchEffect(() => (form.account = accounts.value.find((it) => it === form.account) ?? accounts.value[0]))
 
 async function save(requestId: string) {
   await post(
     '/api/nodes/{id}/funds/entries',
-    { requestId, ...form, decidedOn: form.decidedOn || undefined },
+    { requestId, ...form, decidedOn: form.decidedOn || undefined, minutes: form.minutes || undefined },
     { id: node },
   )
   emit('close')
@@ -83,11 +88,13 @@ async function save(requestId: string) {
       :label="form.kind === 'void' ? t('dues.reason') : t('funds.memo')"
     />
     <template v-if="has('decision')">
-      <label class="field">
-        <span>{{ t('funds.decidedOn') }}</span>
-        <input v-model="form.decidedOn" class="input" type="date" :max="today()" required />
-      </label>
-      <TextField v-model="form.document" :label="t('funds.document')" />
+      <EvidenceFields
+        v-model:minutes="form.minutes"
+        v-model:decided-on="form.decidedOn"
+        v-model:attachment="form.attachment"
+        :node="node"
+      />
+      <TextField v-model="form.document" :label="t('funds.document')" optional />
     </template>
     <p v-if="!UNSIGNED.includes(form.kind)" class="small quiet">
       {{ form.kind === 'handover' ? t('funds.handoverLine') : t('funds.signLine') }}

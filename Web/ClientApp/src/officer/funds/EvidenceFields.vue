@@ -1,0 +1,79 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import { get, post } from '@/shared/api/http'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { today, useMoney } from '@/member/dues/money'
+import SelectField from '@/member/dues/SelectField.vue'
+import { useFigures } from '@/member/dues/useFigures'
+
+/** What spending rests on: signed minutes or the date of the decision, and a document. */
+const props = defineProps<{ node: string }>()
+const minutes = defineModel<string>('minutes', { required: true })
+const decidedOn = defineModel<string>('decidedOn', { required: true })
+const attachment = defineModel<string>('attachment', { required: true })
+const BYTES_MOST = 10 * 1024 * 1024
+const { t, date } = useMoney()
+
+const signed = useFigures(() => get('/api/nodes/{id}/funds/minutes', { id: props.node }), [], [])
+const decisions = computed(() => [
+  ['', t('funds.noMinutes')] as const,
+  ...(signed.data?.minutes ?? []).map(
+    (it) => [it.id, `${date(it.at)} · ${it.topic || it.nodeName}`] as const,
+  ),
+])
+
+const file = shallowRef<File>()
+const tooLarge = computed(() => (file.value?.size ?? 0) > BYTES_MOST)
+const { busy, refusal, submit } = useSubmit(async () => {
+  attachment.value = ''
+  if (file.value && !tooLarge.value)
+    attachment.value = (await post('/api/nodes/{id}/funds/documents', file.value, { id: props.node })).id
+})
+
+function choose(event: Event) {
+  const input = event.target as HTMLInputElement
+  file.value = input.files?.[0]
+  // So that the same file can be chosen again after a failed upload.
+  input.value = ''
+  void submit()
+}
+</script>
+
+<template>
+  <SelectField
+    v-if="decisions.length > 1"
+    v-model="minutes"
+    :label="t('funds.minutes')"
+    :options="decisions"
+  />
+  <label v-if="!minutes" class="field">
+    <span>{{ t('funds.decidedOn') }}</span>
+    <input v-model="decidedOn" class="input" type="date" :max="today()" required />
+  </label>
+  <label class="button" :aria-busy="busy">
+    {{ attachment ? t('funds.replaceDocument') : t('funds.uploadDocument') }}
+    <input
+      class="sr-only"
+      type="file"
+      accept="image/jpeg,image/png,image/webp,application/pdf"
+      :disabled="busy"
+      data-testid="entry-file"
+      @change="choose"
+    />
+  </label>
+  <p class="small" :class="tooLarge ? 'fault' : 'quiet'" role="status">
+    {{ attachment ? t('funds.uploaded', { name: file?.name }) : t('funds.documentLine') }}
+  </p>
+  <RefusalNote :refusal="refusal" />
+</template>
+
+<style scoped>
+.button {
+  position: relative;
+}
+.button:has(:focus-visible) {
+  outline: 3px solid var(--indigo);
+  outline-offset: 2px;
+}
+</style>
