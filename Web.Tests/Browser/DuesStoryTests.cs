@@ -24,5 +24,8 @@ public sealed class DuesStoryTests(DemoHub hub)
         await phone.At("provider-pay").ClickAsync();
         await Expect(phone.At("dues-receipt")).ToContainTextAsync("伍拾元整");
         await Expect(other.At("dues-card")).ToContainTextAsync(other.Says("已交纳", "Paid"));
+
+        await phone.At("receipt-picture").ClickAsync();
+        Assert.StartsWith("data:image/png", await phone.At("receipt-save").GetAttributeAsync("href"), StringComparison.Ordinal);
     }
 }

@@ -58,6 +58,9 @@ export default {
   capitals: 'In words',
   time: 'Time',
   number: 'Number',
+  receiptTitle: 'Dues receipt',
+  savePicture: 'Save picture',
+  pictureLine: 'You can also press and hold the picture to save it.',
   print: 'Print',
   export: 'Export XLSX',
   object: 'Not right',
@@ -86,7 +89,8 @@ export default {
     none: 'Nothing to pay',
   },
   lines: {
-    locked: 'Your account got a new sign-in code. To keep your income private, amounts are hidden until your finance officer has checked with you. You can pay in cash meanwhile.',
+    locked:
+      'Your account got a new sign-in code. To keep your income private, amounts are hidden until your finance officer has checked with you. You can pay in cash meanwhile.',
     confirming: 'If you have paid, there is no need to pay again. The receipt will appear here.',
     unpriced: 'You can pay once the finance officer has set your base. Until then nothing is overdue.',
     elsewhere: 'You can pay here after a transfer, or with an activity card.',

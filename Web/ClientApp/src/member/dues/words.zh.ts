@@ -58,6 +58,9 @@ export default {
   capitals: '大写',
   time: '时间',
   number: '编号',
+  receiptTitle: '党费收据',
+  savePicture: '存图片',
+  pictureLine: '也可以长按图片保存到相册。',
   print: '打印',
   export: '导出 XLSX',
   object: '不对',
@@ -85,7 +88,8 @@ export default {
     none: '没有要交的党费',
   },
   lines: {
-    locked: '你的账号换过登录码。为防止别人借此看到你的收入，金额暂不显示。财务向你核实后就会恢复，这期间可以交现金。',
+    locked:
+      '你的账号换过登录码。为防止别人借此看到你的收入，金额暂不显示。财务向你核实后就会恢复，这期间可以交现金。',
     confirming: '付过款就不用再付，确认后这里会显示收据。',
     unpriced: '财务核定基数后才能交，在这之前不算逾期。',
     elsewhere: '把组织关系转到这里，或持有活动证后，就能在这里交。',
