@@ -112,8 +112,8 @@ public sealed class DuesService(
         return (null, new PayLinkView(surname, fen, payee.Channels, payee.Simulated));
     }
 
-    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress) => await LinkOf(asked) is { } link
-        ? await orders.Place(link.Member, asked.Channel, null, it => Bill(it, link.LastMonth, asked.Fen, 0, ""), static _ => "/pay", payerAddress)
+    public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress, string origin) => await LinkOf(asked) is { } link
+        ? await orders.Place(link.Member, asked.Channel, null, it => Bill(it, link.LastMonth, asked.Fen, 0, ""), _ => $"{origin}/pay", payerAddress)
         : (Rulebook.DuesLink, null);
 
     /// <summary>The only way for an officer to see a base or a named amount. Nothing is shown unless the look is on record.</summary>

@@ -154,21 +154,23 @@ public sealed class Orders(
 
     private async Task<(Refusal?, Checkout?)> PageOf(Order order, Func<string, string> back, string payerAddress)
     {
-        if (order.Url is not null)
-        {
-            return (null, new Checkout(order.Id, order.Url));
-        }
-
         var hub = address.Value.Url;
         var trade = new NewTrade(order.Id, order.Fen, order.Expires, new Uri(hub, $"{CallbackPath}/{order.Id}"), new Uri(hub, back(order.Id)), payerAddress);
-        var url = await merchants.Call(order.Books, order.Channel, it => it.Create(trade));
-        var refusal = !Uri.TryCreate(url, UriKind.Absolute, out var page) || page.Scheme is not ("https" or "http") ? Rulebook.DuesProvider
+        var url = order.Url ?? await merchants.Call(order.Books, order.Channel, it => it.Create(trade));
+        // The demo's simulator answers with a path, because each device knows the hub by another address.
+        var page = url is ['/', ..] && merchants.IsSimulated(order.Books) ? trade.Return.GetLeftPart(UriPartial.Authority) + url : url;
+        if (order.Url is not null)
+        {
+            return (null, new Checkout(order.Id, page));
+        }
+
+        var refusal = !Uri.TryCreate(page, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("https" or "http") ? Rulebook.DuesProvider
             : await commands.Run(new Changes().May($"update dues_order set url = {url} where id = {order.Id}").Tell(order.Member, DuesAccounts.Place, order.Member));
         // The callback can be faster than the answer, and so can the member's other phone.
         return (await Find(order.Id))!.State switch
         {
             OrderState.Paid => (null, new Checkout(order.Id, null)),
-            OrderState.Open when refusal is null => (null, new Checkout(order.Id, url)),
+            OrderState.Open when refusal is null => (null, new Checkout(order.Id, page)),
             _ => (refusal ?? Rulebook.DuesChanged, null),
         };
     }

@@ -46,6 +46,7 @@ internal static class DemoSignIns
         if (phones is not null)
         {
             output.WriteLine($"  everybody's phone is at {phones}: it rings for a summons, and a tap leads into the room");
+            output.WriteLine($"  payments are simulated: switch faults on at {phones}/pay");
         }
 
         output.WriteLine(places.Count > 1

@@ -46,6 +46,7 @@ internal static class HubHost
         await using var phones = signIns.Count > 0 ? await DemoPhones.StartAsync(builder.Configuration, cancellation) : null;
         await Composition.AddAsync(builder, settings, database, cancellation);
         await using var app = builder.Build();
+        phones?.Services.GetRequiredService<Simulate.Simulator>().Payments.ServeCashierAt(app);
         Composition.Map(app, settings);
         try
         {

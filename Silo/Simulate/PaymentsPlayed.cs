@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Grains.Payments;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 
 namespace Silo.Simulate;
 
@@ -47,15 +50,18 @@ internal enum RefundAnswer { Done, Repeated, Processing, Failed }
 internal sealed class PaymentsPlayed(TimeProvider clock)
 {
     private static readonly TimeSpan China = TimeSpan.FromHours(8);
+    private const string CashierPath = "/api/simulator";
     private const int FeePermille = 6;
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(20);
     private static readonly HttpClient Http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(5) };
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerOptions.Web) { Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) } };
 
     private readonly Lock _gate = new();
     private readonly Lazy<RSA> _providerKey = new(static () => RSA.Create(2048));
     private readonly Lazy<RSA> _merchantKey = new(static () => RSA.Create(2048));
     private PaymentFault[] _faults = [];
     private int? _ordersLeft;
+    private bool _cashierAtHub;
     private CancellationToken _stopping;
 
     public ConcurrentDictionary<string, PlayedOrder> Orders { get; } = new();
@@ -96,7 +102,7 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
         AlipayPlayed.Map(providers, this);
         WalletPlayed.Map(providers, this);
 
-        app.MapGet("/pay", static () => Results.Stream(typeof(Simulator).Assembly.GetManifestResourceStream("pay.html")!, "text/html; charset=utf-8"));
+        MapCashier(app);
         app.MapGet("/pay/merchants/{books}", (string books, HttpRequest request) => new
         {
             Gateway = Origin(request), Id = MerchantOf(books), App = MerchantOf(books), Serial = "simulated", Secret,
@@ -104,8 +110,13 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
         });
         app.MapGet("/pay/faults", () => new { Payments = _faults, Orders = _ordersLeft });
         app.MapGet("/pay/orders", () => Orders.Values.OrderByDescending(static it => it.Expires));
-        app.MapGet("/pay/orders/{id}", (string id) => Orders.TryGetValue(id, out var order) ? Results.Ok(order) : Results.NotFound());
-        app.MapPost("/pay/orders/{id}", async (string id) => Orders.ContainsKey(id) ? Results.Ok(await Pay(id)) : Results.NotFound());
+    }
+
+    /// <summary>Serves the payer's page at the demo hub's own address, so any phone that reaches the hub can pay. Keys and faults stay on this machine.</summary>
+    public void ServeCashierAt(IApplicationBuilder hub)
+    {
+        _cashierAtHub = true;
+        hub.Map(CashierPath, cashier => cashier.UseRouting().UseEndpoints(MapCashier));
     }
 
     public string Sign(string text) => Convert.ToBase64String(_providerKey.Value.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1));
@@ -136,7 +147,7 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
             call.Abort();
         }
 
-        return $"{Origin(call.Request)}/pay?order={order.Id}";
+        return $"{(_cashierAtHub ? CashierPath : Origin(call.Request))}/pay?order={order.Id}";
     }
 
     /// <summary>The payer taps. Returns once the hub has answered the first callback, if one is sent now.</summary>
@@ -246,6 +257,13 @@ internal sealed class PaymentsPlayed(TimeProvider clock)
         {
             return false;
         }
+    }
+
+    private void MapCashier(IEndpointRouteBuilder app)
+    {
+        app.MapGet("/pay", static () => Results.Stream(typeof(Simulator).Assembly.GetManifestResourceStream("pay.html")!, "text/html; charset=utf-8")).ExcludeFromDescription();
+        app.MapGet("/pay/orders/{id}", (string id) => Orders.TryGetValue(id, out var order) ? Results.Json(order, Json) : Results.NotFound()).ExcludeFromDescription();
+        app.MapPost("/pay/orders/{id}", async (string id) => Orders.ContainsKey(id) ? Results.Json(await Pay(id), Json) : Results.NotFound()).ExcludeFromDescription();
     }
 
     private static string MerchantOf(string books) => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(books)))[..10];

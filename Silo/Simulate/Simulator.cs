@@ -85,6 +85,7 @@ internal sealed class Simulator(TimeProvider clock)
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
         builder.Services.ConfigureHttpJsonOptions(static json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter(JsonNamingPolicy.CamelCase)));
+        builder.Services.AddSingleton(simulator);
         var app = builder.Build();
         simulator.Map(app);
         await app.StartAsync(cancellation);

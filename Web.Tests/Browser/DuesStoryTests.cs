@@ -21,6 +21,9 @@ public sealed class DuesStoryTests(DemoHub hub)
 
         await phone.At("dues-open").ClickAsync();
         await phone.At("dues-pay").ClickAsync();
+        // On the hub's own address, because a real phone cannot reach the simulator's.
+        await Expect(phone.At("provider-pay")).ToBeVisibleAsync();
+        Assert.Equal(new Uri(other.Page.Url).Authority, new Uri(phone.Page.Url).Authority);
         await phone.At("provider-pay").ClickAsync();
         await Expect(phone.At("dues-receipt")).ToContainTextAsync("伍拾元整");
         await Expect(other.At("dues-card")).ToContainTextAsync(other.Says("已交纳", "Paid"));

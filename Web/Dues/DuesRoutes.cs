@@ -28,7 +28,8 @@ public sealed class DuesRoutes : IRoutes
 
         // The token travels in the body, so that no log of addresses holds it.
         api.MapPost("/dues/link", async (UsePayLink asked, DuesService dues) => Answers.Either(await dues.OpenLink(asked))).AllowAnonymous();
-        api.MapPost("/dues/link/orders", async (UsePayLink asked, DuesService dues, HttpContext context) => Answers.Either(await dues.PayByLink(asked, AddressOf(context)))).AllowAnonymous();
+        api.MapPost("/dues/link/orders", async (UsePayLink asked, DuesService dues, HttpContext context) =>
+            Answers.Either(await dues.PayByLink(asked, AddressOf(context), context.Request.Headers.Origin.ToString()))).AllowAnonymous();
 
         api.MapGet("/nodes/{id}/dues", async (string id, DateOnly? month, Acting by, DuesDesk desk) => Answers.Found(await desk.Read(by, id, month)));
         api.MapGet("/nodes/{id}/dues/payers", Payers);
