@@ -70,8 +70,9 @@ internal sealed class Alipay(ProviderLink link, Merchant merchant) : IPaymentPro
 
     private static JsonElement Succeeded(JsonElement answer) => answer.Field("code") == "10000" ? answer : throw new ProviderException(answer.Field("sub_code"));
 
+    /// <summary>Empty fields are signed too, as in 支付宝's own SDK.</summary>
     private static string Canonical(IEnumerable<KeyValuePair<string, string>> form) =>
-        string.Join('&', form.Where(static it => it.Value.Length > 0).OrderBy(static it => it.Key, StringComparer.Ordinal).Select(static it => $"{it.Key}={it.Value}"));
+        string.Join('&', form.OrderBy(static it => it.Key, StringComparer.Ordinal).Select(static it => $"{it.Key}={it.Value}"));
 
     private static string TextOf(DateTimeOffset at) => at.ToOffset(China).ToString(TimeFormat, CultureInfo.InvariantCulture);
 

@@ -21,8 +21,10 @@ public sealed class Merchant
     public string Serial { get; set; } = "";
     /// <summary>The merchant's RSA key, as PEM.</summary>
     public string PrivateKey { get; set; } = "";
-    /// <summary>The provider's public RSA key, as PEM.</summary>
+    /// <summary>The provider's public RSA key or certificate, as PEM.</summary>
     public string ProviderKey { get; set; } = "";
+    /// <summary>微信支付: the id of <see cref="ProviderKey"/>. It tells the provider which of its keys to sign with.</summary>
+    public string ProviderSerial { get; set; } = "";
     /// <summary>微信支付: the APIv3 key. The wallet: the HMAC key.</summary>
     public string Secret { get; set; } = "";
 }

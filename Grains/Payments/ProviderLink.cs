@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 using Grains.Organisation;
@@ -49,7 +50,7 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
     public async Task<ProviderMessage> Send(string path, HttpContent? body, params (string Name, string Value)[] headers)
     {
         using var request = new HttpRequestMessage(body is null ? HttpMethod.Get : HttpMethod.Post, new Uri(merchant.Gateway!, path)) { Content = body };
-        foreach (var (name, value) in headers)
+        foreach (var (name, value) in headers.Where(static it => it.Value.Length > 0))
         {
             request.Headers.TryAddWithoutValidation(name, value);
         }
@@ -75,6 +76,13 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
 
     private static RSA Key(string pem)
     {
+        // 微信支付 hands older merchants a platform certificate instead of a bare key.
+        if (pem.Contains("BEGIN CERTIFICATE", StringComparison.Ordinal))
+        {
+            using var certificate = X509Certificate2.CreateFromPem(pem);
+            return certificate.GetRSAPublicKey() ?? throw new ProviderException("not an RSA certificate");
+        }
+
         var key = RSA.Create();
         key.ImportFromPem(pem);
         return key;

@@ -93,7 +93,7 @@ internal sealed class WeChatPay(ProviderLink link, Merchant merchant) : IPayment
     {
         var (json, time, nonce) = (body is null ? "" : JsonSerializer.Serialize(body), link.Now.ToUnixTimeSeconds(), RandomNumberGenerator.GetHexString(32));
         var signature = link.Sign($"{(body is null ? "GET" : "POST")}\n{path}\n{time}\n{nonce}\n{json}\n");
-        return link.Send(path, body is null ? null : new StringContent(json, Encoding.UTF8, "application/json"), ("Authorization",
+        return link.Send(path, body is null ? null : new StringContent(json, Encoding.UTF8, "application/json"), ("Wechatpay-Serial", merchant.ProviderSerial), ("Authorization",
             $"WECHATPAY2-SHA256-RSA2048 mchid=\"{merchant.Id}\",nonce_str=\"{nonce}\",timestamp=\"{time}\",serial_no=\"{merchant.Serial}\",signature=\"{signature}\""));
     }
 }

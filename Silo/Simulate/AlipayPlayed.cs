@@ -96,5 +96,5 @@ internal static class AlipayPlayed
 
     private static Fields Error(string code) => new() { ["code"] = "40004", ["sub_code"] = code };
 
-    private static string Sorted(Fields form) => string.Join('&', form.Keys.Where(key => form[key].Length > 0).Order(StringComparer.Ordinal).Select(key => $"{key}={form[key]}"));
+    private static string Sorted(Fields form) => string.Join('&', form.Keys.Order(StringComparer.Ordinal).Select(key => $"{key}={form[key]}"));
 }
