@@ -31,5 +31,8 @@ public sealed class AuthorizationMatrix
 
     public string Expected(string row, string standing) => _rows[row][Array.IndexOf(Columns, standing)];
 
+    /// <summary>Null where the post of finance officer makes no difference.</summary>
+    public string? ForFinance(string row) => _rows[row].ElementAtOrDefault(Array.IndexOf(Columns, "finance"));
+
     private static string Folder([CallerFilePath] string here = "") => Path.GetDirectoryName(here)!;
 }

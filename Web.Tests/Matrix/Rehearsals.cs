@@ -33,6 +33,7 @@ public static class Rehearsals
             "/api/transfers/units" when method == "GET" => $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
             _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training.Id, StringComparison.Ordinal),
+            _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
             _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
             // Of somebody whom no standing is: it ends every session.
