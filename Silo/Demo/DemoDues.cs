@@ -49,7 +49,7 @@ internal static class DemoDues
             .Must(Billing.Again(current)));
         for (var month = first; month <= current; month = month.AddMonths(1))
         {
-            Sql pays = month == current ? (Sql)$"m.id <> {debtor} and substr(m.number, 18, 1) < '7' and m.id not in ({SignIns})"
+            Sql pays = month == current ? (Sql)$"m.id <> {debtor} and substr(m.number, 19, 1) < '8' and m.id not in ({SignIns})"
                 : (Sql)$"m.id <> {(month < current.AddMonths(-UnpaidMonths) ? "" : debtor)}";
             var at = month == current ? now : calendar.At(month.AddDays(9), new TimeOnly(12, 30));
             await Write(bases.DistinctBy(static it => it.Fen).Aggregate(new Changes(), (changes, it) => changes.Then(Payments(books, month, it, pays, at))));
