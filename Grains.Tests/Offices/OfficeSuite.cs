@@ -60,7 +60,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_command_that_is_sent_again_does_nothing_and_answers_the_same()
     {
-        var command = new Appoint(People.Request(), _people.Member.Member, Role.Deputy, 3);
+        var command = new Appoint(People.Request(), _people.Member.Member, Role.Deputy, 3, "届中调整");
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, command));
         Assert.Equal(Rulebook.Conflict.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, command with { Role = Role.Publicity }))?.Rule);
@@ -70,12 +70,12 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     [Fact]
     public async Task A_process_that_dies_around_the_commit_leaves_one_post_or_none_and_a_retry_is_safe()
     {
-        var lost = new Appoint(People.Request(), _people.Member.Member, Role.Deputy, 3);
+        var lost = new Appoint(People.Request(), _people.Member.Member, Role.Deputy, 3, "届中调整");
         hub.Commits.BreakBefore();
         Assert.NotNull(await Desk.Appoint(_people.Above, _people.Branch.Id, lost));
         await hub.UpAsync();
         Assert.Null(await Desk.Appoint(_people.Above, _people.Branch.Id, lost));
-        var unsure = new Appoint(People.Request(), (await _people.PersonAsync()).Member, Role.Publicity, 3);
+        var unsure = new Appoint(People.Request(), (await _people.PersonAsync()).Member, Role.Publicity, 3, "届中调整");
         hub.Commits.BreakAfter();
         Assert.Equal(Rulebook.Uncertain.Rule, (await Desk.Appoint(_people.Above, _people.Branch.Id, unsure))?.Rule);
         await hub.UpAsync();
@@ -88,8 +88,8 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Who_may_not_appoint_or_hold_is_refused_with_the_rule()
     {
         Assert.Equal("right.superior-only", (await AppointAsync(_people.Officer, _people.Member.Member, Role.Deputy))?.Rule);
-        Assert.Equal("right.personnel-only", (await AppointAsync(_people.Member, _people.Officer.Member, Role.Operations))?.Rule);
-        Assert.Null(await AppointAsync(_people.Officer, _people.Member.Member, Role.Operations));
+        Assert.Equal("right.personnel-only", (await AppointAsync(_people.Member, _people.Officer.Member, Role.Instructor))?.Rule);
+        Assert.Null(await AppointAsync(_people.Officer, _people.Member.Member, Role.Instructor));
         Assert.Equal("right.relation-elsewhere", (await AppointAsync(_people.Above, (await _people.PersonAsync(relation: Relation.Pocket)).Member, Role.Deputy))?.Rule);
         Assert.Equal("right.probationary", (await AppointAsync(_people.Above, (await _people.PersonAsync(Category.Probationary)).Member, Role.Deputy))?.Rule);
         Assert.Equal("office.place", (await AppointAsync(_people.Above, (await _people.PersonAsync(node: _people.Root)).Member, Role.Deputy))?.Rule);
@@ -105,14 +105,26 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task S18_a_branch_gives_no_post_to_somebody_whom_only_it_has_brought_in()
     {
         var guest = (await _people.PersonAsync(Category.Guest, Relation.TemporaryLetter)).Member;
-        foreach (var role in new[] { Role.Operations, Role.Finance })
-        {
-            Assert.Equal("office.confirmed", (await AppointAsync(_people.Officer, guest, role))?.Rule);
-            Assert.Null(await AppointAsync(_people.Above, guest, role));
-        }
+        Assert.Equal("right.superior-only", (await AppointAsync(_people.Officer, guest, Role.Operations))?.Rule);
+        Assert.Null(await AppointAsync(_people.Above, guest, Role.Operations));
+        Assert.Equal("office.finance", (await AppointAsync(_people.Above, guest, Role.Finance))?.Rule);
 
         var invented = (await _people.PersonAsync(Category.Full, Relation.Pocket)).Member;
         Assert.Equal("office.confirmed", (await AppointAsync(_people.Officer, invented, Role.Instructor))?.Rule);
+    }
+
+    [Fact]
+    public async Task An_elected_post_is_appointed_only_from_above_and_with_a_reason()
+    {
+        foreach (var role in Rights.CommitteeRoles.Concat([Role.Operations, Role.Finance, Role.Publicist]))
+        {
+            Assert.Equal(Rulebook.SuperiorOnly, await AppointAsync(_people.Officer, _people.Member.Member, role));
+            Assert.Equal(Rulebook.OfficeElected, await Desk.Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), _people.Member.Member, role, 3, " ")));
+        }
+
+        Assert.Null(await Desk.Appoint(_people.Above, _people.Root.Id, new Appoint(People.Request(), _people.Member.Member, Role.Finance, 3)));
+        Assert.Null(await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy));
+        Assert.Equal([(false, "届中调整"), (false, null)], (await Desk.Running(_people.Branch.Id, hub.Clock.GetUtcNow())).Select(static it => (it.Elected, it.Reason)));
     }
 
     [Fact]
@@ -137,7 +149,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     private OfficeService Desk => hub.Services.GetRequiredService<OfficeService>();
 
     private async Task<Refusal?> AppointAsync(Actor by, string member, Role role, int years = 3) =>
-        await Desk.Appoint(by, _people.Branch.Id, new Appoint(People.Request(), member, role, years));
+        await Desk.Appoint(by, _people.Branch.Id, new Appoint(People.Request(), member, role, years, "届中调整"));
 
     private async Task<Refusal?> EndAsync(Actor by, string member, Role role, string reason) =>
         await Desk.End(by, _people.Branch.Id, new EndOffice(People.Request(), member, role, reason));

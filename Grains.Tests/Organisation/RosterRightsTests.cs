@@ -26,7 +26,7 @@ public sealed class RosterRightsTests
         {
             var problems = Check(officer, node, "在册", RosterPost.Word(role));
             Assert.Equal(
-                (officer.Offices[0], role, node.Id, Rights.AskAppoint(officer, role, node.Path) is null),
+                (officer.Offices[0], role, node.Id, Rights.AskAppoint(officer, role, node.Kind, node.Path) is null),
                 (officer.Offices[0], role, node.Id, !problems.Contains("post-right") && !problems.Contains("path-scope")));
         }
     }

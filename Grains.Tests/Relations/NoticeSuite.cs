@@ -64,7 +64,7 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var holder = _people.Member.Member;
         var until = hub.Clock.GetUtcNow().AddYears(3);
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), holder, role, 3)));
+        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), holder, role, 3, "届中调整")));
         hub.Clock.Advance(until - hub.Clock.GetUtcNow() - TimeSpan.FromSeconds(2));
         await WakeAsync<OfficeService>();
         Assert.Empty(await Notices.Terms(holder, DateTimeOffset.UnixEpoch));

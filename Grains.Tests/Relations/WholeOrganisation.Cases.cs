@@ -219,7 +219,7 @@ internal sealed partial class WholeOrganisation
 
     private Task<bool> AppointAsync(string member, string node)
     {
-        var appoint = new Appoint(_town.Request(), member, Role.Secretary, 3);
+        var appoint = new Appoint(_town.Request(), member, Role.Secretary, 3, "届中调整");
         return DoAsync("post", () => _hub.Services.GetRequiredService<OfficeService>().Appoint(_tree.Officer, node, appoint));
     }
 }

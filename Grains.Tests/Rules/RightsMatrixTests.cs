@@ -11,7 +11,9 @@ using Grains.Coverage;
 using Grains.Declarations;
 using Grains.Development;
 using Grains.Dues;
+using Grains.Elections;
 using Grains.Enterprises;
+using Grains.Evaluations;
 using Grains.Funds;
 using Grains.Gatherings;
 using Grains.Inbox;
@@ -20,6 +22,7 @@ using Grains.Members;
 using Grains.Offices;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
+using Grains.Posts;
 using Grains.Rules;
 using Grains.Study;
 using Grains.Study.Platforms;
@@ -121,6 +124,14 @@ public sealed class RightsMatrixTests
         .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
         .. Of("the member who asked", typeof(Reopen), typeof(Rate)),
         .. Of("Desk", typeof(TakeInHand), typeof(HandOver)),
+        .. Of("the committee, else Superior", typeof(CallElection), typeof(ProposeCandidates), typeof(ProposeMethod), typeof(SharePortfolios), typeof(CallPostElection)),
+        .. Of("Superior, never a candidate", typeof(ConsentToCandidates), typeof(ConfirmElection)),
+        .. Of("a Party member of the organisation", typeof(SuggestNames), typeof(VoteForPost), typeof(RateMembers)),
+        .. Of("a Party member of the branch; staff by policy", typeof(NominateSelf)),
+        .. Of("the winner", typeof(WinnersAnswer)),
+        .. Of("the branch's committee", typeof(StartEvaluation), typeof(CloseForms), typeof(Proceed)),
+        .. Of("the committee or Superior, never for oneself", typeof(SetGrade)),
+        .. Of("to cancel: the committee or Superior; to dispute: one's own", typeof(GiveReason)),
         .. Of("Appoint", typeof(Appoint)),
         .. Of("one's own, else Appoint", typeof(EndOffice)),
         .. Of("Superior", typeof(SetVotePolicy)),
@@ -264,8 +275,8 @@ public sealed class RightsMatrixTests
         ("Desk", static a => Rights.AskDesk(a, "b-branch")),
         ("Personnel", static a => Rights.AskPersonnel(a, Node)),
         ("Superior", static a => Rights.AskSuperior(a, Node)),
-        ("Appoint secretary", static a => Rights.AskAppoint(a, Role.Secretary, Node)),
-        ("Appoint finance", static a => Rights.AskAppoint(a, Role.Finance, Node)),
+        ("Appoint secretary", static a => Rights.AskAppoint(a, Role.Secretary, NodeKind.Branch, Node)),
+        ("Appoint finance", static a => Rights.AskAppoint(a, Role.Finance, NodeKind.Committee, Node)),
         ("Operate", static a => Rights.AskOperator(a)),
         ("Instruct", static a => Rights.Instructs(a, Node) ? null : Rulebook.NotFound),
     ];

@@ -13,6 +13,8 @@ public enum MatterKind
     Consultation, Correction, Declaration, Development,
     /// <summary>The worklist of dues, an entry to sign, and the yearly report to present.</summary>
     Dues, Funds, FundReport,
+    /// <summary>Candidates to consent to, a result to confirm, and grades to set or review.</summary>
+    Candidates, Elected, Evaluation,
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
     Lesson,

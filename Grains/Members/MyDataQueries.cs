@@ -36,6 +36,23 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select n.name as organisation, o.role, o.since, o.until from office o join node n on n.id = o.node
             where o.member = @Member order by o.since
             """),
+        new("suggestedCandidates", "推荐的人选", ["election_suggestion"], """
+            select election, count(*) as names from election_suggestion where member = @Member group by election order by election
+            """),
+        new("candidacies", "岗位自荐", ["post_candidate"], """
+            select n.name as organisation, e.role, e.at, c.statement from post_candidate c join post_election e on e.id = c.election join node n on n.id = e.node
+            where c.member = @Member order by e.at
+            """),
+        new("secretBallots", "岗位选举和测评的投票标记", ["secret_box_voter"], """
+            select box, case when request = '' then 0 else 1 end as voted from secret_box_voter where member = @Member order by box
+            """),
+        new("grades", "民主评议", ["evaluation_grade"], """
+            select g.year, g.grade, g.reason, g.dispute, g.disputed_at, g.answered_at from evaluation_grade g join evaluation e on e.id = g.evaluation
+            where g.member = @Member and e.review_ends_at is not null order by g.year
+            """),
+        new("electionNotices", "选举和评议通知", ["election_notice"], """
+            select subject, news, at from election_notice where member = @Member order by at
+            """),
         new("gatherings", "应到名单", ["roster_line"], """
             select g.topic, g.node_name as organisation, g.opens_at, r.name, r.unit, r.category, r.relation, r.expected, r.eligible
             from roster_line r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at

@@ -1,3 +1,4 @@
+using Grains.Elections;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Text;
@@ -15,12 +16,12 @@ public static class OfficeRules
             return Rulebook.Invalid;
         }
 
-        if (node is null || (Rights.AskAppoint(by, role, node.Path) is not null && !IsThere(by, node)))
+        if (node is null || (Rights.AskAppoint(by, role, node.Kind, node.Path) is not null && !IsThere(by, node)))
         {
             return Rulebook.NotFound;
         }
 
-        return Rights.AskAppoint(by, role, node.Path)
+        return Rights.AskAppoint(by, role, node.Kind, node.Path)
             ?? (!Has(node.Kind, role) ? Rulebook.OfficeRole
             : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? Rulebook.OfficeTerm
             : holder is null ? Rulebook.NotFound
@@ -28,12 +29,13 @@ public static class OfficeRules
             : AskHolder(by, role, node.Kind, node.Path, holder.Category, holder.Relation, holder.Path.StartsWith(node.Path, StringComparison.Ordinal))
             ?? (running.Any(o => o.Role == role && o.Member == holder.Member) ? Rulebook.OfficeHeld
             : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary) ? Rulebook.OfficeSecretary
+            : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null ? Rulebook.OfficeElected
             : null));
     }
 
     /// <summary>Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or one below it.</summary>
     public static Refusal? AskPost(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation) =>
-        Rights.AskAppoint(by, role, nodePath) ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isBelow: true) : Rulebook.OfficeRole);
+        Rights.AskAppoint(by, role, kind, nodePath) ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isBelow: true) : Rulebook.OfficeRole);
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
@@ -46,7 +48,7 @@ public static class OfficeRules
 
         var own = by.Member == asked.Member;
         return node is null ? Rulebook.NotFound
-            : !own && Rights.AskAppoint(by, role, node.Path) is { } notYours ? IsThere(by, node) ? notYours : Rulebook.NotFound
+            : !own && Rights.AskAppoint(by, role, node.Kind, node.Path) is { } notYours ? IsThere(by, node) ? notYours : Rulebook.NotFound
             : running is null ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound : Rulebook.OfficeEnded
             : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0) ? Rulebook.OfficeReason
             : null;
@@ -59,11 +61,12 @@ public static class OfficeRules
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
     private static Refusal? AskHolder(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isBelow) =>
         role == Role.Instructor && !Rights.IsPartyMember(category) ? Rulebook.RightNotMember
+        : role == Role.Finance && !Rights.IsPartyMember(category) ? Rulebook.OfficeFinance
         : role != Role.Instructor && !isBelow ? Rulebook.OfficePlace
         : Rights.IsPostOfWork(role) ? relation == Relation.Registered ? null : DataRights.AskStanding(by, kind, nodePath) is null ? null : Rulebook.OfficeConfirmed
         : Rights.Ask(category, relation, Right.Stand);
 
-    private static bool Has(NodeKind kind, Role role) => Enum.IsDefined(role) && kind switch
+    public static bool Has(NodeKind kind, Role role) => Enum.IsDefined(role) && kind switch
     {
         NodeKind.Group => role is Role.GroupLeader or Role.Deputy or Role.Instructor,
         NodeKind.Virtual or NodeKind.LifeGroup => false,

@@ -14,14 +14,19 @@ namespace Grains.Offices;
 
 /// <summary>Appoints a member to a post of a node for a term.</summary>
 /// <param name="Years">1 to 5: 3 as a rule, 5 in villages and communities (rules §2).</param>
-public sealed record Appoint(string? RequestId, string? Member, Role? Role, int Years);
+/// <param name="Reason">Required for a post that is normally elected.</param>
+public sealed record Appoint(string? RequestId, string? Member, Role? Role, int Years, [Optional] string? Reason);
 
 /// <summary>Ends a running post: the holder resigns, or who may appoint dismisses with a reason.</summary>
 public sealed record EndOffice(string? RequestId, string? Member, Role? Role, [Optional] string? Reason);
 
 /// <summary>A post with its holder and term; times are Unix milliseconds.</summary>
+/// <param name="Elected">Otherwise it is an appointment (任命), as every imported post is.</param>
+/// <param name="Reason">Why the holder was appointed.</param>
 [method: ExplicitConstructor]
-public sealed record OfficeLine(string Member, string Name, Role Role, string Node, string NodeName, [property: JsonIgnore] string Path, long Since, long? Until, string? EndedWhy);
+public sealed record OfficeLine(
+    string Member, string Name, Role Role, string Node, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] NodeKind Kind,
+    bool Elected, string? Reason, long Since, long? Until, string? EndedWhy);
 
 /// <summary>An officer who keeps the files of a node.</summary>
 [method: ExplicitConstructor]
@@ -53,15 +58,12 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
                 return refusal;
             }
 
-            // A term that has run out by itself makes room for the next secretary.
+            var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
             return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
-                .May($"""
-                    update office set ended_at = until, ended_why = 'expired'
-                    where node = {node} and role = {asked.Role} and ended_at is null and until is not null and until <= {now}
-                    """)
+                .May(Expire(node, asked.Role.Value, now))
                 .Must($"""
-                    insert into office (member, node, role, since, until, appointed_by)
-                    values ({holder.Member}, {node}, {asked.Role}, {now}, {now.AddYears(asked.Years)}, {by.Member})
+                    insert into office (member, node, role, since, until, appointed_by, reason)
+                    values ({holder.Member}, {node}, {asked.Role}, {now}, {now.AddYears(asked.Years)}, {by.Member}, {reason})
                     """);
         });
 
@@ -126,6 +128,9 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
         [.. (await Lines($"where o.node = {node} and o.since <= {now} and (o.until is null or o.until > {now}) order by m.name, m.id limit {LinesMost}", cancellation))
             .OrderBy(static o => o.Role)];
 
+    public async Task<IReadOnlyList<OfficeLine>> Committee(string node, DateTimeOffset now) =>
+        [.. (await Running(node, now)).Where(static line => !Rights.IsPostOfWork(line.Role))];
+
     /// <summary>The last posts of the node that are over.</summary>
     public Task<IReadOnlyList<OfficeLine>> Past(string node, DateTimeOffset now, CancellationToken cancellation) =>
         Lines($"where o.node = {node} and o.until <= {now} order by o.until desc, o.role, m.id limit {PastMost}", cancellation);
@@ -148,7 +153,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
             order by o.until, n.path, o.role, m.id limit {LinesMost}
             """;
         return (await Lines(ending, cancellation))
-            .Where(line => Rights.AskAppoint(officer, line.Role, line.Path) is null)
+            .Where(line => Rights.IsPostOfWork(line.Role) || Rights.AskAppoint(officer, line.Role, line.Kind, line.Path) is null)
             .Select(static line => new Matter(MatterKind.Term, line.Node, line.Name, null, line.Until!.Value.Moment()));
     }
 
@@ -177,8 +182,37 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
             where held.id = office.node and substr(now.path, 1, length(held.path)) = held.path)
         """));
 
+    /// <summary>Ends the old terms and begins the elected ones in the same instant.</summary>
+    internal static Changes Succeed(
+        string node, string election, IEnumerable<OfficeLine> outgoing, IEnumerable<(string Member, Role Role)> incoming, int years, DateTimeOffset now)
+    {
+        var changes = new Changes();
+        foreach (var post in outgoing)
+        {
+            changes.Then(Change(OfficeActions.Succeeded, node, post.Member, post.Role)).Must($"""
+                update office set until = {now}, ended_at = {now}, ended_why = 'succeeded'
+                where member = {post.Member} and node = {node} and role = {post.Role} and since = {post.Since} and ended_at is null
+                """);
+        }
+
+        foreach (var (member, role) in incoming)
+        {
+            changes.Then(Change(OfficeActions.Elected, node, member, role)).May(Expire(node, role, now))
+                .Must($"insert into office (member, node, role, since, until, election) values ({member}, {node}, {role}, {now}, {now.AddYears(years)}, {election})");
+        }
+
+        return changes;
+    }
+
+    // A term that has run out makes room for the next secretary, even if the clock has not recorded it yet.
+    private static Sql Expire(string node, Role role, DateTimeOffset now) => $"""
+        update office set ended_at = until, ended_why = 'expired'
+        where node = {node} and role = {role} and ended_at is null and until is not null and until <= {now}
+        """;
+
     private Task<IReadOnlyList<OfficeLine>> Lines(Sql which, CancellationToken cancellation) => database.Query<OfficeLine>($"""
-        select o.member, m.name, o.role, o.node, n.name as node_name, n.path, o.since, o.until,
+        select o.member, m.name, o.role, o.node, n.name as node_name, n.path, n.kind, o.since, o.until, o.reason,
+            case when o.election is null then 0 else 1 end as elected,
             coalesce(o.ended_why, case when o.ended_at is not null then 'ended' end) as ended_why
         from office o join member m on m.id = o.member join node n on n.id = o.node
         {which}
@@ -198,6 +232,8 @@ public static class OfficeActions
 {
     public const string Appoint = "office.appoint";
     public const string Dismiss = "office.dismiss";
+    public const string Elected = "office.elected";
     public const string Expired = "office.expired";
     public const string Resign = "office.resign";
+    public const string Succeeded = "office.succeeded";
 }

@@ -11,6 +11,7 @@ public static class RosterPost
     private static readonly (string Ending, Role Role)[] Roles =
     [
         ("副书记", Role.Deputy), ("书记", Role.Secretary), ("组织委员", Role.Organisation), ("宣传委员", Role.Publicity),
+        ("宣传官", Role.Publicist), ("财务官", Role.Finance),
         ("纪检委员", Role.Discipline), ("纪律检查委员", Role.Discipline), ("财务委员", Role.Finance), ("财务", Role.Finance),
         ("运营官", Role.Operations), ("运营", Role.Operations), ("党小组组长", Role.GroupLeader), ("小组长", Role.GroupLeader),
         ("组长", Role.GroupLeader), ("委员", Role.CommitteeMember),
@@ -50,11 +51,12 @@ public static class RosterPost
         Role.CommitteeMember => "委员",
         Role.Finance => "财务",
         Role.Operations => "运营官",
+        Role.Publicist => "宣传官",
         _ => "组长",
     };
 
     /// <summary>Party posts are for full members; operations and finance may be staff's.</summary>
-    public static bool NeedsFullMember(Role role) => role is not (Role.Operations or Role.Finance or Role.GroupLeader);
+    public static bool NeedsFullMember(Role role) => role is not (Role.Operations or Role.Finance or Role.Publicist or Role.GroupLeader);
 
     private static RosterPostWord Of(string whose, Role role) => whose switch
     {

@@ -84,6 +84,8 @@ public enum Role
     Finance,
     /// <summary>运营</summary>
     Operations,
+    /// <summary>宣传官: writes and releases items, without a seat on the committee.</summary>
+    Publicist,
     /// <summary>党小组组长</summary>
     GroupLeader,
     /// <summary>党建指导员: assigned to a branch that is not the person's own; attends and suggests there.</summary>

@@ -80,18 +80,22 @@ public static partial class Rights
             ? null : Rulebook.SuperiorOnly;
 
     /// <summary>
-    /// Whether an officer may appoint to and dismiss from a post of a node: the organisation above it, and for posts of
-    /// work (operations, finance, group leader, instructor) the node itself. The root appoints its own.
+    /// Whether an officer may appoint to and dismiss from a post of a node: the organisation above it, and for posts
+    /// that are not elected the node itself. The root records the appointments made above it.
     /// </summary>
-    public static Refusal? AskAppoint(Actor actor, Role role, string nodePath) =>
-        IsPostOfWork(role) || IsRoot(nodePath) ? AskPersonnel(actor, nodePath) : AskSuperior(actor, nodePath);
+    public static Refusal? AskAppoint(Actor actor, Role role, NodeKind kind, string nodePath) =>
+        !IsElected(role, kind) || IsRoot(nodePath) ? AskPersonnel(actor, nodePath) : AskSuperior(actor, nodePath);
+
+    /// <summary>Every post is, except instructors, those who lead a group, and finance officers above the branches.</summary>
+    public static bool IsElected(Role role, NodeKind kind) =>
+        role == Role.Finance ? kind is NodeKind.Branch or NodeKind.JointBranch : role is not (Role.Instructor or Role.GroupLeader);
 
     /// <summary>Assigned as instructor to the node or to one above it: attends and suggests there.</summary>
     public static bool Instructs(Actor actor, string nodePath) =>
         actor.Offices.Any(o => o.Role == Role.Instructor && nodePath.StartsWith(o.Path, StringComparison.Ordinal));
 
     /// <summary>Posts of work: no committee seat, so the right to stand for election is not needed.</summary>
-    public static bool IsPostOfWork(Role role) => role is Role.Operations or Role.Finance or Role.GroupLeader or Role.Instructor;
+    public static bool IsPostOfWork(Role role) => role is Role.Operations or Role.Finance or Role.Publicist or Role.GroupLeader or Role.Instructor;
 
     /// <summary>The committee, in the order in which a member would turn to them; finance and operations are posts of staff.</summary>
     public static readonly Role[] DeskRoles =

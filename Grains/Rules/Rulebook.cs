@@ -292,6 +292,51 @@ public static class Rulebook
     public static readonly Refusal PersonnelOnly = new("right.personnel-only", "只有本组织或上级组织的书记、副书记、组织委员可以这样做。", "Only the secretary, deputy or organisation officer of this organisation or of one above may do this.", 403);
     public static readonly Refusal SuperiorOnly = new("right.superior-only", "须由上级组织的书记、副书记或组织委员决定。", "Only the secretary, deputy or organisation officer of an organisation above can decide this.", 403);
 
+    // Elections and evaluations
+    public static readonly Refusal ElectionCommittee = new("election.committee", "这一步由本组织的委员会办理。", "This step is for the organisation's committee.", 403);
+    public static readonly Refusal ElectionBranch = new("election.branch", "只有党支部可以发起。", "Only a branch can hold this.");
+    public static readonly Refusal ElectionRunning = new("election.running", "已有一次选举正在进行，请先完成或取消。", "An election is already under way. Finish or cancel it first.");
+    public static readonly Refusal ElectionStage = new("election.stage", "现在不能办这一步，可能已经办过或时间已过。", "This step isn't available now. It may have been done already, or its time is up.");
+    public static readonly Refusal ElectionVersion = new("election.version", "内容刚有变动，请重新看过再批复。", "This has just changed. Please read it again before you decide.");
+    public static readonly Refusal ElectionReason = new("election.reason", "请填写理由或批复依据，最多 200 个字。", "Give a reason or reference of at most 200 characters.", 400);
+    public static readonly Refusal ElectionSeats = new("election.seats", "正式党员 7 人以上须选举委员会：支部设委员 3 到 7 名，其他组织最多 11 名。", "With 7 or more full members, a committee is elected: 3 to 7 seats in a branch, up to 11 elsewhere.", 400);
+    public static readonly Refusal ElectionDirect = new("election.direct", "正式党员不足 7 人，不设委员会，直接选举书记、副书记。", "With fewer than 7 full members there is no committee. The secretary and deputy are elected directly.", 400);
+    public static readonly Refusal ElectionDeputies = new("election.deputies", "副书记设 0 到 2 名。", "There can be 0 to 2 deputies.", 400);
+    public static readonly Refusal ElectionEligible = new("election.eligible", "人选须是本组织在册的正式党员，不能重复，最多 20 人。", "Candidates must be full members registered here. Name each once, and at most 20.", 400);
+    public static readonly Refusal ElectionFewCandidates = new("election.few-candidates", "候选人不够：委员候选人须比名额多五分之一（3 名至少 4 人），书记、副书记每个名额至少 1 人。", "Too few candidates. The committee needs a fifth more than it has seats (4 for 3), and each secretary or deputy seat needs one.", 400);
+    public static readonly Refusal ElectionLeaders = new("election.leaders", "书记、副书记候选人不能是同一人；设委员会的，须同时是委员候选人。", "Nobody can stand for both secretary and deputy. If a committee is elected, they must stand for it too.", 400);
+    public static readonly Refusal ElectionOwn = new("election.own", "你是这次选举的人选，请另一位负责人批复。", "You are a candidate in this election. Ask another officer to decide.", 403);
+    public static readonly Refusal ElectionScrutineers = new("election.scrutineers", "请从本组织党员中提名 2 到 10 名监票人，候选人不能担任。", "Name 2 to 10 of the organisation's Party members as scrutineers. Candidates can't be scrutineers.", 400);
+    public static readonly Refusal ElectionNotReady = new("election.not-ready", "选举须在本组织的党员大会上进行，候选人须先经上级同意。", "An election is held in the organisation's own members' meeting, after the level above has consented to the candidates.");
+    public static readonly Refusal ElectionMethod = new("election.method", "请先表决通过选举办法和监票人。", "The meeting must adopt the method and the scrutineers first.");
+    public static readonly Refusal ElectionOnPaper = new("election.on-paper", "大会通过的选举办法是纸质投票。", "The meeting decided to vote on paper.");
+    public static readonly Refusal ElectionReduce = new("election.reduce", "当选人不足时才能减少名额；票数相等的须重新投票，书记不能空缺。", "Seats can be reduced only after too few were elected. A tie needs another ballot, and there must be a secretary.");
+    public static readonly Refusal ElectionChanged = new("election.changed", "表决开始后选举情况有变，请作废后重新表决。", "The election changed after this vote opened. Void the vote and hold it again.");
+    public static readonly Refusal ElectionPortfolios = new("election.portfolios", "组织、宣传、纪检委员各一人，须从当选的委员中产生。", "Each portfolio goes to one of the elected committee members.", 400);
+    public static readonly Refusal ElectionNominationDays = new("election.nomination-days", "自荐期为 3 到 14 天。", "Nominations stay open for 3 to 14 days.", 400);
+    public static readonly Refusal ElectionVotingDays = new("election.voting-days", "投票期为 1 到 7 天。", "Voting lasts 1 to 7 days.", 400);
+    public static readonly Refusal ElectionFewMembers = new("election.few-members", "支部党员不足 5 人，无法保证投票保密，请上级组织任命。", "With fewer than 5 Party members the vote wouldn't be secret. Ask the level above to appoint someone.");
+    public static readonly Refusal ElectionStaff = new("election.staff", "按现行规定，只有党员可以自荐。", "Under the current policy, only Party members can stand.", 403);
+    public static readonly Refusal ElectionStatement = new("election.statement", "自荐的话最多 200 个字。", "Your statement can have at most 200 characters.", 400);
+    public static readonly Refusal ElectionWinner = new("election.winner", "只有当选人可以答复。", "Only the winner can answer.", 403);
+    public static readonly Refusal BoxNoVote = new("box.no-vote", "你不在这次投票的名单上，名单在投票开始时已确定。", "You are not on the list of voters, which was fixed when voting opened.", 403);
+    public static readonly Refusal BoxVoted = new("box.voted", "你已经投过票了，以第一次为准。", "You have already voted. Your first ballot counts.");
+    public static readonly Refusal BoxClosed = new("box.closed", "现在不在投票时间内。", "Voting is not open.");
+    public static readonly Refusal BoxLost = new("box.lost", "系统故障后无法读取已收到的票，这次投票须重新进行。", "The ballots can't be read after a system failure, so this vote has to be held again.");
+    public static readonly Refusal EvaluationYear = new("evaluation.year", "民主评议每年一次，只能评议今年或去年。", "There is one evaluation a year, for this year or the last.");
+    public static readonly Refusal EvaluationMobile = new("evaluation.mobile", "只有流动党员可以在别处参加评议。", "Only mobile members can be evaluated elsewhere.", 400);
+    public static readonly Refusal EvaluationNobody = new("evaluation.nobody", "没有需要评定等次的党员。", "There is nobody to grade.");
+    public static readonly Refusal EvaluationPresent = new("evaluation.present", "手机测评须在组织生活会上发起，且至少 5 名党员在场；也可以改用纸质测评表。", "Forms on phones need a life meeting in session with at least 5 Party members present. You can use paper instead.");
+    public static readonly Refusal EvaluationOnPaper = new("evaluation.on-paper", "这次评议使用纸质测评表。", "This evaluation uses paper forms.");
+    public static readonly Refusal EvaluationForm = new("evaluation.form", "请给表上的每位同志选一个等次，不评自己。", "Choose one grade for each person on the form. You don't rate yourself.", 400);
+    public static readonly Refusal EvaluationForms = new("evaluation.forms", "收回份数须是整数，不能为负，也不能多于参加评议的人数。", "Forms returned must be a whole number from 0 to the number of participants.", 400);
+    public static readonly Refusal EvaluationCounts = new("evaluation.counts", "各等次票数不能为负；每人合计不能多于收回份数，本人不评自己。", "Counts can't be negative, and a person's counts can't add up to more than the forms returned by others.", 400);
+    public static readonly Refusal EvaluationGrade = new("evaluation.grade", "请选择等次并填写理由，最多 200 个字。", "Choose a grade and give a reason of at most 200 characters.", 400);
+    public static readonly Refusal EvaluationExcellent = new("evaluation.excellent", "优秀不能超过评定人数的三分之一。", "At most a third of the graded members can be excellent.");
+    public static readonly Refusal EvaluationOwn = new("evaluation.own", "不能给自己定等次，请另一位委员或上级组织填写。", "You can't set your own grade. Ask another committee member or the level above.", 403);
+    public static readonly Refusal EvaluationUngraded = new("evaluation.ungraded", "还有同志没有评定等次。", "Some members have no grade yet.");
+    public static readonly Refusal EvaluationDispute = new("evaluation.dispute", "收到等次后 5 个工作日内可以提出一次异议。", "You can dispute your grade once, within 5 working days of receiving it.");
+
     // Offices
     public static readonly Refusal OfficeTerm = new("office.term", "任期为 1 到 5 年，一般为 3 年，村和社区为 5 年。", "A term lasts 1 to 5 years: 3 as a rule, 5 in villages and communities.", 400);
     public static readonly Refusal OfficeSelf = new("office.self", "不能任命自己。", "You can't appoint yourself.", 403);
@@ -301,6 +346,8 @@ public static class Rulebook
     public static readonly Refusal OfficeSecretary = new("office.secretary", "本组织已有书记，请先免去现任书记。", "This organisation already has a secretary. Please end that person's term first.");
     public static readonly Refusal OfficeRole = new("office.role", "这类组织不设该职务。", "This kind of organisation has no such post.", 400);
     public static readonly Refusal OfficeReason = new("office.reason", "请填写免职理由，最多 200 个字。", "Ending a post needs a reason of at most 200 characters.", 400);
+    public static readonly Refusal OfficeElected = new("office.elected", "这个职务应由选举产生。上级任命须写明理由，最多 200 个字。", "This post is normally elected. An appointment from above needs a reason of at most 200 characters.", 400);
+    public static readonly Refusal OfficeFinance = new("office.finance", "财务须由党员担任。", "The finance officer must be a Party member.", 403);
     public static readonly Refusal OfficeEnded = new("office.ended", "没有正在担任的该职务。", "Nobody holds this post at the moment.");
 
     // Votes for those whose relation is elsewhere

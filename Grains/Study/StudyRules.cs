@@ -23,7 +23,7 @@ public static class StudyRules
     /// <summary>Working days within which who sent in an article has an answer.</summary>
     public const int AnswerDays = 10;
     public static readonly TimeSpan SignWithin = TimeSpan.FromHours(24);
-    public static readonly Role[] Publishers = [Role.Secretary, Role.Deputy, Role.Publicity];
+    public static readonly Role[] Publishers = [Role.Secretary, Role.Deputy, Role.Publicity, Role.Publicist];
 
     /// <summary>Whether an id is one of a study item.</summary>
     public static bool IsItem(string? id) => id?.StartsWith("s-", StringComparison.Ordinal) == true;

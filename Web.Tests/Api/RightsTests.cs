@@ -35,7 +35,7 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
         await socket.InvokeAsync("Join", gathering, "null", "null");
         Assert.Equal("right.officer-only", HubSocket.OutcomeOf(await socket.InvokeAsync("SlowMode", gathering, "5")));
 
-        var appointed = $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","years":3}""";
+        var appointed = $$"""{"requestId":"{{TestGatherings.NewId()}}","member":"{{Tenant.Member.Id}}","role":"deputy","years":3,"reason":"届中调整"}""";
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/offices", appointed)).Expect(HttpStatusCode.NoContent);
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/offices", appointed)).Expect(HttpStatusCode.NoContent);
         await UntilAsync("ok", () => socket.InvokeAsync("SlowMode", gathering, "5"));

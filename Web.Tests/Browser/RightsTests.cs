@@ -50,16 +50,16 @@ public sealed class RightsTests(DemoHub hub) : IClassFixture<DemoHub>
         await desk.At("org-offices").ClickAsync();
         await desk.At("office-line").First.WaitForAsync();
         await desk.At("office-appoint").ClickAsync();
-        await desk.At("appoint-role").SelectOptionAsync("operations");
+        await desk.At("appoint-role").SelectOptionAsync("instructor");
         await desk.At("person-words").FillAsync(member.Name);
         await desk.At("person-search").ClickAsync();
         await desk.At("person-found").First.ClickAsync();
         await desk.ShootAsync("appoint");
         await desk.CheckAccessAsync("appoint");
         await desk.At("appoint-confirm").ClickAsync();
-        var line = desk.Page.Locator("[data-testid=office-line][data-role=operations]");
+        var line = desk.Page.Locator("[data-testid=office-line][data-role=instructor]");
         await line.WaitForAsync();
-        await Expect(member.Page.GetByText(member.Says("运营", "Operations officer"), new PageGetByTextOptions { Exact = false }).First).ToBeVisibleAsync();
+        await Expect(member.Page.GetByText(member.Says("党建指导员", "Instructor"), new PageGetByTextOptions { Exact = false }).First).ToBeVisibleAsync();
 
         await line.ClickAsync();
         await desk.CheckAccessAsync("office");

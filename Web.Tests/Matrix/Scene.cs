@@ -98,6 +98,11 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public static async Task<Scene> SetAsync(HubServer hub, bool closed = false, bool settled = false, bool founded = false, string? row = null)
     {
         await OrganisationScene.SetAsync(hub);
+        if (Speaks("elections") || Speaks("/evaluations"))
+        {
+            await ElectionScene.SetAsync(hub);
+        }
+
         // A room takes a dozen commands, so it is there only where the row asks for one.
         var room = Speaks("/gatherings") || Speaks("/media") || Speaks("/papers") || row?.Contains(' ', StringComparison.Ordinal) == false
             ? await RoomAsync(hub, closed)

@@ -65,5 +65,5 @@ public sealed class UnitMatrixTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     private async Task AppointAsync(Actor by, Person person, string node, Role role) =>
-        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(by, node, new Appoint(Moves.Request(), person.Id, role, 3)));
+        Assert.Null(await hub.Services.GetRequiredService<OfficeService>().Appoint(by, node, new Appoint(Moves.Request(), person.Id, role, 3, "届中调整")));
 }

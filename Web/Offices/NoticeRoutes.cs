@@ -1,5 +1,6 @@
 using Grains.Corrections;
 using Grains.Development;
+using Grains.Elections;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
@@ -27,7 +28,7 @@ public sealed class NoticeRoutes : IRoutes
     private static async Task<Answer<NoticesView>> Read(
         Acting by, NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
         Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals,
-        TimeProvider clock, CancellationToken cancellation)
+        ElectionNotices elections, TimeProvider clock, CancellationToken cancellation)
     {
         var (member, since) = (by.Actor.Member, clock.Now() - TermsShown);
         NoticeView[] views =
@@ -56,6 +57,8 @@ public sealed class NoticeRoutes : IRoutes
                 new NoticeView(it.CancelReason is null ? NoticeKind.Invited : NoticeKind.Cancelled, it.Id, "", "", it.At) { Title = it.Topic, OpensAt = it.OpensAt, Why = it.CancelReason }),
             .. (await proposals.Answered(member, since)).Select(static it =>
                 new NoticeView(NoticeKind.ProposalAnswered, $"{it.Gathering}/{it.Id}", "", "", it.DecidedAt!.Value) { Title = it.Title }),
+            .. (await elections.Of(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.Election, it.Subject, it.Node, it.NodeName, it.At) { Election = it.News }),
             .. (await notices.Codes(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Code, $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.Devices(member, since, cancellation)).Select(static it =>
@@ -118,6 +121,8 @@ public enum NoticeKind
     Moved,
     /// <summary>News about a class, a certificate or a visit to a training base.</summary>
     Training,
+    /// <summary>News about an election or an evaluation.</summary>
+    Election,
     /// <summary>The member's transfer came to an end, or a paper of it is wanted anew.</summary>
     Transfer,
     /// <summary>A census waits for the member's answer.</summary>
@@ -146,6 +151,9 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
 
     /// <summary>What a training notice says.</summary>
     public TrainingNoticeKind? Training { get; init; }
+
+    /// <summary>What a notice about an election or evaluation says.</summary>
+    public ElectionNews? Election { get; init; }
 
     /// <summary>Of a term.</summary>
     public Role? Role { get; init; }

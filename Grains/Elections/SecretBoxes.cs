@@ -1,0 +1,60 @@
+using System.Text.Json;
+using Dapper;
+using Grains.Clock;
+using Grains.VirtualBranches;
+using Storage;
+
+namespace Grains.Elections;
+
+/// <summary>A secret ballot outside a room. Each ballot answers the same questions, with one option for each.</summary>
+/// <param name="Result">The counts as JSON, once the box is closed and if they may be known.</param>
+[method: ExplicitConstructor]
+public sealed record SecretBox(string Id, int Questions, int Options, int Voters, int Ballots, DateTimeOffset? ClosedAt, string? Result)
+{
+    /// <summary>A question that the voter is not asked.</summary>
+    public const int Skipped = -1;
+
+    /// <summary>For each question, the count of each option.</summary>
+    public int[][]? Counts => Result is null ? null : JsonSerializer.Deserialize<int[][]>(Result);
+}
+
+/// <summary>The reader's own part in a ballot.</summary>
+public enum OwnBallot { None, Due, Cast }
+
+/// <summary>Opens and reads ballot boxes, and forgets who voted a day after they close.</summary>
+public sealed class SecretBoxes(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
+{
+    /// <summary>With fewer voters, a result says too much about each of them.</summary>
+    public const int MinVoters = Votes.Gates.FewestOnPhones;
+    private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
+
+    /// <summary>The voters are fixed from here on.</summary>
+    public static Changes Open(string id, int questions, int options, IReadOnlyCollection<string> voters) => new Changes()
+        .Must($"insert into secret_box (id, questions, options, voters, ballots) values ({id}, {questions}, {options}, {voters.Count}, 0)")
+        .Insert($"secret_box_voter (box, member)", voters, voter => $"{id}, {voter}");
+
+    /// <summary>Closes the box, if there is one, without counting it.</summary>
+    public static Changes Discard(string id, DateTimeOffset now) => new Changes()
+        .May($"update secret_box set closed_at = {now}, result = null where id = {id}")
+        .Write(new SealedTally(id, SecretBoxGrain.Seal, null));
+
+    public Task<SecretBox?> Find(string id) => database.First<SecretBox>($"select * from secret_box where id = {id}");
+
+    public async Task<OwnBallot> Own(string id, string member) => await Mark(id, member) switch
+    {
+        null => OwnBallot.None,
+        "" => OwnBallot.Due,
+        _ => OwnBallot.Cast,
+    };
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        foreach (var id in await database.Query<string>($"select id from secret_box where forgotten = 0 and closed_at <= {now - MarksKept} limit 200", cancellation))
+        {
+            await commands.Run(new Changes().May($"delete from secret_box_voter where box = {id}").Must($"update secret_box set forgotten = 1 where id = {id}"));
+        }
+    }
+
+    /// <summary>The id of the request that carried the member's ballot. Empty before that, and null if the member is not a voter.</summary>
+    internal Task<string?> Mark(string id, string member) => database.First<string>($"select request from secret_box_voter where box = {id} and member = {member}");
+}
