@@ -50,6 +50,7 @@ const links: typeof paths = {
   approved: () => '/me/rights',
   notApproved: () => '/me/rights',
   count: (it) => `/votes/${it.id}`,
+  election: (it) => `/${{ pe: 'posts', ev: 'evaluations' }[it.id.slice(0, 2)] ?? 'elections'}/${it.id}`,
   bestLesson: (it) => talkPath(it.id),
   lessonWithdrawn: (it) => talkPath(it.id),
   disputeAnswered: () => '/me/month',
@@ -71,7 +72,7 @@ const look = () => void tell().catch(() => undefined)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
 useLiveRead(
-  ['me', 'moderation', 'plan', 'answered', 'lesson', 'suggestion', 'training', 'correction'],
+  ['me', 'moderation', 'plan', 'answered', 'lesson', 'suggestion', 'training', 'correction', 'election-news'],
   () => void load(),
 )
 
@@ -89,6 +90,7 @@ function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
     return t(`notices.message.${it.verdict ?? 'hidden'}`, { title: it.title, why: it.why })
   if (it.training) return t(`notices.training.${it.training}`, { title: it.title })
+  if (it.election) return t(`notices.election.${it.election}`)
   if (it.kind === 'code') return t('notices.newCode', { name: it.name || t('notices.operator') })
   if (it.kind === 'device') return t('notices.newDevice', { name: it.name || t('notices.someDevice') })
   if (it.kind !== 'term')

@@ -24,6 +24,7 @@ import { useRoom } from './useRoom'
 const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
 const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
+const LifeEvaluation = defineAsyncComponent(() => import('@/member/evaluations/LifeEvaluation.vue'))
 const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
 const withWords = async <T,>(part: Promise<T>) => (await Promise.all([part, useWords(['agenda'])]))[0]
 const CurrentItem = defineAsyncComponent(() => withWords(import('@/member/agenda/CurrentItem.vue')))
@@ -83,6 +84,7 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
           class="top"
           :gathering="id"
         />
+        <LifeEvaluation v-if="isOpen && brief.type === 'organisationalLife'" :node="brief.node" />
         <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
         <Conversation
           v-model:reply-to="replyTo"

@@ -54,7 +54,7 @@ const REMINDER_MS = 3_600_000
 export const isReminding = ({ remindAt, pick }: Partial<StudyWeek>, now: number) =>
   !!remindAt && now >= remindAt && now < remindAt + REMINDER_MS && !pick?.read
 
-const PUBLISHERS = ['secretary', 'deputy', 'publicity']
+const PUBLISHERS = ['secretary', 'deputy', 'publicity', 'publicist']
 /** Where somebody writes and publishes: each organisation once. A life group publishes nothing. */
 export const publishes = (offices: OfficeView[]) =>
   offices

@@ -20,6 +20,8 @@ import { useConsole } from './useConsole'
 /** Who leads a gathering has three things side by side: who is here, what is going on, what is said. */
 const props = defineProps<{ id: string }>()
 const Report = defineAsyncComponent(() => import('./Report.vue'))
+const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/MeetingElection.vue'))
+const LifeEvaluation = defineAsyncComponent(() => import('@/member/evaluations/LifeEvaluation.vue'))
 const TABS = ['roster', 'order', 'stream'] as const
 const { t } = useFormat()
 const view = useConsole(props.id)
@@ -65,7 +67,20 @@ const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
           <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
           <div v-if="shows('order')" class="pane stack">
             <Agenda :view="view" :live="live" />
-            <VotePanel v-if="live && room.holdsVotes.value" :gathering="id" :room="room" />
+            <VotePanel
+              v-if="live && room.holdsVotes.value"
+              v-slot="{ chairs, version }"
+              :gathering="id"
+              :room="room"
+            >
+              <MeetingElection
+                v-if="chairs && brief.type === 'branchMeeting'"
+                :gathering="id"
+                :node="brief.node"
+                :version="version"
+              />
+            </VotePanel>
+            <LifeEvaluation v-if="live && brief.type === 'organisationalLife'" :node="brief.node" leads />
             <Queue v-if="live" :room="room" />
             <Polls :room="room" :live="live" :over="false" />
             <Decide v-if="live" :room="room" />

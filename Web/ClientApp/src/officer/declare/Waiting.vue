@@ -9,7 +9,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useNodeNotices } from '@/officer/offices/useNodeNotices'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { useSession } from '@/shared/stores/session'
 import AcceptSheet from './AcceptSheet.vue'
 

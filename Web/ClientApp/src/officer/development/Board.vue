@@ -8,7 +8,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import NodePicker from '@/officer/offices/NodePicker.vue'
 import { useDeskNode } from '@/officer/offices/useDeskNode'
-import { useNodeNotices } from '@/officer/offices/useNodeNotices'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import Person from './Person.vue'
 import { daysTo } from './due'
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
+import NoteField from '@/member/elections/NoteField.vue'
 import { appoint, type MemberLine, type Offices } from '@/member/rights/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -12,6 +13,7 @@ const TERMS = [3, 5]
 const { t, term } = useFormat()
 const role = ref(props.offices.may[0])
 const years = ref(3)
+const reason = ref('')
 const person = shallowRef<MemberLine>()
 
 async function submit(requestId: string) {
@@ -20,6 +22,7 @@ async function submit(requestId: string) {
     member: person.value!.member,
     role: role.value!,
     years: years.value,
+    reason: reason.value,
   })
   emit('done')
   emit('close')
@@ -49,5 +52,11 @@ async function submit(requestId: string) {
         <span>{{ t('offices.years', { n: it }) }}</span>
       </label>
     </div>
+    <NoteField
+      v-if="role && offices.needReason.includes(role)"
+      v-model="reason"
+      :label="t('offices.whyAppoint')"
+      required
+    />
   </FormSheet>
 </template>

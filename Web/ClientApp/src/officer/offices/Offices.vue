@@ -14,7 +14,7 @@ import AppointSheet from './AppointSheet.vue'
 import NodePicker from './NodePicker.vue'
 import VotePolicy from './VotePolicy.vue'
 import { useDeskNode } from './useDeskNode'
-import { useNodeNotices } from './useNodeNotices'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
 
 /** Who holds which post and when terms end; beside it the one chosen, to be ended. */
 const { t, term, date } = useFormat()
@@ -98,10 +98,15 @@ const end = async (reason: string) => {
                   @click="open = it"
                 >
                   <b>{{ it.name }}</b> <span class="tag">{{ term('role', it.role) }}</span>
-                  <span class="small quiet">{{ until(it) }}</span>
+                  <span class="small quiet"
+                    >{{ t(it.elected ? 'offices.elected' : 'offices.appointed') }} · {{ until(it) }}</span
+                  >
                 </button>
               </li>
             </ul>
+            <RouterLink class="link" :to="`/org/elections?node=${offices.node}`">{{
+              t('offices.elect')
+            }}</RouterLink>
           </section>
           <section class="card stack">
             <h2>{{ t('offices.due') }}</h2>
@@ -141,6 +146,7 @@ const end = async (reason: string) => {
           <span class="small quiet">{{ shown.nodeName }}</span>
         </p>
         <p>{{ t('offices.since', { day: date(shown.since) }) }} · {{ until(shown) }}</p>
+        <p v-if="shown.reason" class="quiet">{{ t('offices.appointed') }} · {{ shown.reason }}</p>
         <button
           v-if="mayEnd(shown)"
           type="button"
@@ -169,8 +175,8 @@ const end = async (reason: string) => {
 
 <style scoped>
 .line {
-  display: grid;
-  grid-template-columns: auto auto minmax(0, 1fr);
+  display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: 4px 8px;
   width: 100%;
@@ -179,7 +185,7 @@ const end = async (reason: string) => {
   text-align: left;
 }
 .line .small {
-  text-align: right;
+  flex-basis: 100%;
 }
 .line:hover b {
   text-decoration: underline;

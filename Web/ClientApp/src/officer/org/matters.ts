@@ -6,6 +6,8 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   admission: '/org/development',
   card: '/org/cards',
   census: '/census',
+  candidates: '/org/approvals',
+  elected: '/org/approvals',
   chat: '/org/chats',
   consultation: '/desk',
   correction: '/org/corrections',
@@ -20,6 +22,9 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
 const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   card: (id) => `/card/${id}`,
   census: (id) => `/census/${id}`,
+  candidates: (id) => `/elections/${id}`,
+  elected: (id) => `/elections/${id}`,
+  evaluation: (id) => `/evaluations/${id}`,
   consultation: (id) => `/desk/${id}`,
   dues: (id) => `/org/dues?node=${id}`,
   exclusion: (id) => `/org/voting?node=${id}`,

@@ -28,6 +28,24 @@ const words: typeof zh = {
     act: 'See the request',
     line: 'With it they can take part where they are staying',
   },
+  candidates: {
+    one: '{title} proposes candidates',
+    many: '{n} lists of candidates need consent',
+    act: 'Review',
+    line: 'The election needs your consent',
+  },
+  elected: {
+    one: '{title} has held its election',
+    many: '{n} election results need confirming',
+    act: 'Review',
+    line: 'The new terms begin when you confirm',
+  },
+  evaluation: {
+    one: 'The evaluation in {title} needs you',
+    many: '{n} evaluations need you',
+    act: 'Open',
+    line: 'Set grades or answer a dispute',
+  },
   census: {
     one: 'The census “{title}” is open',
     many: '{n} censuses are open',

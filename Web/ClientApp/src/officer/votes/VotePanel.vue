@@ -89,6 +89,7 @@ const annul = (reason: string) =>
     </ul>
     <p v-if="!chairs" class="tiny quiet">{{ $t('votes.chair.only') }}</p>
   </section>
+  <slot :chairs="chairs" :version="(open ?? ended[0])?.version" />
   <RefusalNote :refusal="refusal" />
   <EndedVote v-for="it in ended.slice(0, room ? 1 : undefined)" :key="it.id" :votes="votes" :vote="it" />
   <details v-if="room && ended.length > 1" class="fold">

@@ -129,6 +129,7 @@ const words: typeof zh = {
       committeeMember: 'Committee member',
       finance: 'Finance officer',
       operations: 'Operations officer',
+      publicist: 'Communications officer',
       groupLeader: 'Group leader',
       instructor: 'Instructor',
     },

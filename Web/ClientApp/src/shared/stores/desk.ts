@@ -18,6 +18,7 @@ const KINDS = [
   'declarations',
   'development',
   'lesson',
+  'election',
   'funds',
   'moderation',
   'offices',

@@ -7,11 +7,19 @@ export function useNodeNotices(
   nodes: () => readonly string[],
   kinds: readonly string[],
   read: () => void,
+  /** Called once a watch is in place. Changes before that sent no notice. */
+  watching?: () => void,
 ): void {
   const live = useLive()
   let watched: readonly string[] = []
   const tell = (ids: readonly string[], on: boolean) =>
-    ids.forEach((id) => void live.connection.invoke('WatchBranch', id, on).catch(() => undefined))
+    ids.forEach(
+      (id) =>
+        void live.connection
+          .invoke('WatchBranch', id, on)
+          .then(on ? watching : undefined)
+          .catch(() => undefined),
+    )
 
   useNotice(kinds, read)
   // A new connection knows of no watch.

@@ -1,0 +1,138 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import AskButton from '@/member/elections/AskButton.vue'
+import ChoiceField from '@/member/elections/ChoiceField.vue'
+import StepForm from '@/member/elections/StepForm.vue'
+import Steps from '@/member/elections/Steps.vue'
+import SubjectPage from '@/member/elections/SubjectPage.vue'
+import { namesOf } from '@/member/elections/step'
+import { useWatched } from '@/member/elections/useWatched'
+import { get, post } from '@/shared/api/http'
+import type { GiveReason, Grade, Proceed } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import GradeList from './GradeList.vue'
+import PaperCount from './PaperCount.vue'
+import { gradeOptions, wordOf } from './grades'
+
+/** One year's evaluation: the secret form, the reader's own grade, and the committee's work. */
+const { id } = defineProps<{ id: string }>()
+const STAGES = ['talk', 'rating', 'grading', 'review', 'announced']
+const { t, day } = useFormat()
+const router = useRouter()
+const { data, refusal, load } = useWatched(
+  () => get('/api/evaluations/{id}', { id }),
+  (it) => it.evaluation.node,
+)
+const stage = computed(() => data.value?.evaluation.stage ?? '')
+const grades = ref<Record<string, Grade>>({})
+
+const rate = (requestId: string) =>
+  post('/api/evaluations/{id}/form', { requestId, grades: grades.value }, { id }).then(load)
+const close = ({ requestId }: Proceed) =>
+  post('/api/evaluations/{id}/close', { requestId }, { id }).then(load)
+const release = ({ requestId }: Proceed) =>
+  post('/api/evaluations/{id}/release', { requestId }, { id }).then(load)
+const dispute = (asked: GiveReason) => post('/api/evaluations/{id}/dispute', asked, { id }).then(load)
+const cancel = ({ requestId }: Proceed) =>
+  post('/api/evaluations/{id}/cancel', { requestId }, { id }).then(() => router.replace('/elections'))
+</script>
+
+<template>
+  <SubjectPage
+    v-slot="{ view }"
+    :data="data"
+    :refusal="refusal"
+    :title="(it) => t('evaluations.of', { year: it.evaluation.year })"
+    @retry="load"
+  >
+    <section class="card main stack" data-testid="evaluation" :data-stage="stage">
+      <Steps
+        :steps="STAGES.slice(0, 4).map((it) => t(`evaluations.stage.${it}`))"
+        :current="STAGES.indexOf(stage)"
+      />
+      <template v-if="stage === 'rating' && view.evaluation.onPaper">
+        <PaperCount v-if="view.leads" :view="view" :reload="load" />
+        <p v-else>{{ t('evaluations.onPaper') }}</p>
+      </template>
+      <template v-else-if="stage === 'rating'">
+        <p role="status">{{ t('evaluations.forms', { n: view.forms }) }}</p>
+        <StepForm
+          v-if="view.ballot === 'due'"
+          :label="t('evaluations.send')"
+          testid="evaluation-send"
+          ballot
+          :run="rate"
+        >
+          <p class="small quiet">{{ t('elections.secret') }} {{ t('evaluations.totals') }}</p>
+          <ChoiceField
+            v-for="it in view.form"
+            :key="it.member"
+            v-model="grades[it.member]"
+            class="rating"
+            :label="it.name"
+            :options="gradeOptions()"
+          />
+        </StepForm>
+        <p v-else class="quiet">{{ t(`evaluations.ballot.${view.ballot}`) }}</p>
+        <AskButton
+          v-if="view.leads"
+          :label="t('evaluations.close')"
+          testid="evaluation-close"
+          :text="t('evaluations.closeLine')"
+          :run="close"
+        />
+      </template>
+      <template v-else-if="stage === 'grading'">
+        <p>{{ t('evaluations.gradingLine') }}</p>
+        <AskButton
+          v-if="view.leads"
+          :label="t('evaluations.release')"
+          testid="evaluation-release"
+          :text="t('evaluations.releaseLine')"
+          primary
+          :run="release"
+        />
+      </template>
+      <template v-if="view.own?.grade">
+        <h2 data-testid="own-grade">{{ t('evaluations.own', { grade: wordOf(view.own.grade) }) }}</h2>
+        <p>{{ view.own.reason }}</p>
+        <p v-if="view.own.dispute" class="small quiet">
+          {{ t('evaluations.disputed', { why: view.own.dispute }) }}
+          <span class="tag">{{
+            t(view.own.answeredAt ? 'evaluations.answered' : 'evaluations.waiting')
+          }}</span>
+        </p>
+        <AskButton
+          v-else-if="stage === 'review'"
+          :label="t('evaluations.dispute')"
+          testid="evaluation-dispute"
+          :ask="t('evaluations.why')"
+          :run="dispute"
+        />
+      </template>
+      <p v-if="stage === 'review'" class="small quiet">
+        {{ t('evaluations.reviewLine', { day: day(view.evaluation.reviewEndsAt! - 1) }) }}
+      </p>
+      <template v-if="stage === 'announced'">
+        <h2>{{ t('evaluations.excellent') }}</h2>
+        <p data-testid="excellent">{{ namesOf(view.excellent) || t('evaluations.noExcellent') }}</p>
+      </template>
+    </section>
+    <GradeList v-if="stage !== 'rating' && view.lines.length" :view="view" :reload="load" />
+    <AskButton
+      v-if="stage === 'rating' && view.leads"
+      :label="t('evaluations.cancel')"
+      testid="evaluation-cancel"
+      :text="t('evaluations.cancelLine')"
+      :run="cancel"
+    />
+  </SubjectPage>
+</template>
+
+<style scoped>
+/* All four grades fit on one line of a phone, so that none is set apart. */
+.rating :deep(.choice span) {
+  padding-inline: 8px;
+}
+</style>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import ChoiceField from '@/member/elections/ChoiceField.vue'
+import NoteField from '@/member/elections/NoteField.vue'
+import { post } from '@/shared/api/http'
+import type { EvaluationView, Grade, GradeLine } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { GRADES, MIN_FORMS, gradeOptions, wordOf } from './grades'
+
+/** The committee's list: the counts, each grade with its reason, and disputes. It is never sorted by result. */
+const { view, reload } = defineProps<{ view: EvaluationView; reload: () => Promise<void> }>()
+const { t } = useFormat()
+const form = ref<{ line: GradeLine; grade?: Grade; reason: string }>()
+const excellent = computed(() => view.lines.filter((it) => it.grade === 'excellent').length)
+const countsOf = (line: GradeLine) =>
+  line.counts?.map((count, n) => `${wordOf(GRADES[n]!)} ${count}`).join(' · ')
+const edit = (line: GradeLine) =>
+  (form.value = { line, grade: line.grade, reason: line.dispute ? '' : (line.reason ?? '') })
+
+async function save(requestId: string) {
+  const { line, grade, reason } = form.value!
+  await post(
+    '/api/evaluations/{id}/grade',
+    { requestId, member: line.member, grade: grade!, reason },
+    { id: view.evaluation.id },
+  )
+  await reload()
+  form.value = undefined
+}
+</script>
+
+<template>
+  <section class="card stack">
+    <h2>{{ t('evaluations.stage.grading') }}</h2>
+    <p class="small quiet">
+      {{ t('evaluations.forms', { n: view.forms }) }} ·
+      {{ t('evaluations.cap', { n: excellent, most: view.maxExcellent }) }}
+    </p>
+    <p v-if="view.forms < MIN_FORMS" class="small quiet">{{ t('evaluations.few') }}</p>
+    <ul class="list">
+      <li v-for="it in view.lines" :key="it.member" data-testid="grade-line">
+        <p class="spread">
+          <span
+            ><b>{{ it.name }}</b> <span v-if="it.grade" class="tag">{{ wordOf(it.grade) }}</span></span
+          >
+          <button v-if="it.mayGrade" type="button" class="button slim" @click="edit(it)">
+            {{ t(it.dispute ? 'evaluations.answer' : 'evaluations.set') }}
+          </button>
+          <span v-else-if="!it.grade" class="small quiet">{{ t('evaluations.byOthers') }}</span>
+        </p>
+        <p class="small quiet">{{ countsOf(it) }}</p>
+        <p class="small">{{ it.reason }}</p>
+        <p v-if="it.dispute" class="small" :class="it.answeredAt ? 'quiet' : 'fault'">
+          {{ t('evaluations.disputed', { why: it.dispute }) }}
+        </p>
+      </li>
+    </ul>
+    <FormSheet
+      v-if="form"
+      :title="form.line.name"
+      :confirm="t('act.save')"
+      testid="grade-save"
+      :run="save"
+      @close="form = undefined"
+    >
+      <p class="small quiet">{{ countsOf(form.line) }}</p>
+      <p v-if="form.line.dispute">{{ t('evaluations.disputed', { why: form.line.dispute }) }}</p>
+      <ChoiceField v-model="form.grade" :label="t('evaluations.gradeLabel')" :options="gradeOptions()" />
+      <NoteField v-model="form.reason" :label="t('evaluations.reason')" required />
+    </FormSheet>
+  </section>
+</template>

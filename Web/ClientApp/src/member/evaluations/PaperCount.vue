@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import NumberField from '@/member/elections/NumberField.vue'
+import StepForm from '@/member/elections/StepForm.vue'
+import { post } from '@/shared/api/http'
+import type { EvaluationView } from '@/shared/api/schema'
+import { vFault } from '@/shared/components/faults'
+import { GRADES, MIN_FORMS, wordOf } from './grades'
+
+/** The count of the paper forms. An empty cell is 0. */
+const { view, reload } = defineProps<{ view: EvaluationView; reload: () => Promise<void> }>()
+const forms = ref<number>()
+const rows = ref(view.lines.map(({ name }) => ({ name, cells: GRADES.map(() => '') })))
+const isOver = (cells: string[]) =>
+  cells.reduce((sum, it) => sum + Number(it), 0) > Math.min(forms.value!, view.participants - 1)
+const send = (requestId: string) =>
+  post(
+    '/api/evaluations/{id}/close',
+    { requestId, forms: forms.value, counts: rows.value.map((it) => it.cells.map(Number)) },
+    { id: view.evaluation.id },
+  ).then(reload)
+</script>
+
+<template>
+  <StepForm :label="$t('evaluations.saveCount')" testid="evaluation-count" :run="send">
+    <NumberField v-model="forms" :label="$t('evaluations.returned')" :min="0" :max="view.participants" />
+    <p v-if="(forms ?? 0) < MIN_FORMS" class="small quiet">{{ $t('evaluations.few') }}</p>
+    <template v-else>
+      <fieldset v-for="(row, at) in rows" :key="at" class="field">
+        <legend class="legend">{{ row.name }}</legend>
+        <div class="cells">
+          <label v-for="(grade, n) in GRADES" :key="grade">
+            <span class="tiny quiet">{{ wordOf(grade) }}</span>
+            <input
+              v-model="row.cells[n]"
+              v-fault="isOver(row.cells) && $t('evaluations.over')"
+              class="input"
+              type="number"
+              inputmode="numeric"
+              min="0"
+              placeholder="0"
+            />
+          </label>
+        </div>
+      </fieldset>
+    </template>
+  </StepForm>
+</template>
+
+<style scoped>
+.cells {
+  display: grid;
+  grid-template-columns: repeat(4, minmax(0, 1fr));
+  align-items: end;
+  gap: 8px;
+}
+.cells:lang(en) {
+  grid-template-columns: repeat(auto-fit, minmax(6.5rem, 1fr));
+}
+.cells .input {
+  padding-inline: 8px;
+}
+</style>

@@ -1,0 +1,58 @@
+import type zh from './words.zh'
+
+const words: typeof zh = {
+  title: 'Branch posts',
+  lead: 'People put themselves forward for operations, finance and communications, and the branch votes.',
+  call: 'Start',
+  post: 'Post',
+  role: {
+    operations: 'Operations officer',
+    finance: 'Finance officer',
+    publicist: 'Communications officer',
+  },
+  duty: {
+    operations: 'Calls gatherings without votes and runs activities.',
+    finance: 'Looks after dues and funds. Must be a Party member.',
+    publicist: 'Writes and releases study items.',
+  },
+  nominationDays: 'Days for nominations (3 to 14)',
+  votingDays: 'Days for voting (1 to 7)',
+  steps: {
+    nominating: 'Nominations',
+    voting: 'Vote',
+    won: 'Acceptance',
+  },
+  stage: {
+    nominating: 'Nominations open',
+    voting: 'Voting open',
+    won: 'Waiting for the winner',
+    filled: 'In office',
+    declined: 'Not accepted',
+    unfilled: 'Nobody elected',
+    cancelled: 'Cancelled',
+  },
+  until: 'until {time}',
+  stand: 'Put myself forward',
+  withdraw: 'Withdraw',
+  statement: 'What you would do (optional)',
+  nobody: 'Nobody has come forward.',
+  turnout: '{n} of {of} voted',
+  choose: 'Choose one',
+  again: 'The last round was undecided. Choose again',
+  aye: 'For {name}',
+  no: 'Against',
+  abstain: 'Abstain',
+  vote: 'Send ballot',
+  ballot: {
+    cast: 'You have voted. The result appears when voting ends.',
+    none: 'Only those who were Party members of the branch when voting opened can vote.',
+  },
+  plurality: 'The most votes win. A single candidate needs more votes for than against.',
+  majority: 'The winner needs over half the votes, abstentions aside. Otherwise the top two stand again.',
+  result: 'Result of round {n}',
+  winner: '{name} was elected',
+  accept: 'Accept the post',
+  decline: 'Decline',
+  declineLine: 'The branch will have to hold another election.',
+}
+export default words

@@ -1,0 +1,21 @@
+<script setup lang="ts">
+import Overview from '@/member/elections/Overview.vue'
+import NodePicker from '@/officer/offices/NodePicker.vue'
+import { useDeskNode } from '@/officer/offices/useDeskNode'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+
+const { nodes, node, refusal, load } = useDeskNode()
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ $t('elections.title') }}</h1>
+    <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
+    <Loading v-else-if="!nodes" />
+    <template v-else>
+      <NodePicker v-model="node" :nodes="nodes" />
+      <Overview :key="node" :node="node" />
+    </template>
+  </div>
+</template>
