@@ -54,6 +54,7 @@ internal static class DemoTenant
         await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
+        await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
