@@ -24,6 +24,9 @@ const open = (topic: string, method: VoteMethod) => (id: string) =>
     {
       id,
       topic: `election.${topic}`,
+      title: '',
+      note: '',
+      months: 0,
       subject: props.view.election.id,
       method: props.late ? 'paper' : method,
     },
