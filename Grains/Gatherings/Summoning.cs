@@ -25,7 +25,6 @@ public sealed record GridCentre(string? Unit, IReadOnlyList<MeetingUnit> Units);
 /// <param name="Centre">Only for officers who may name it.</param>
 public sealed record MeetingOffer(KindOffer[] Kinds, StandIn[]? StandIns, GridCentre? Centre);
 
-[method: ExplicitConstructor]
 public sealed record ExpectedPerson(string Member, string Name, string Unit, [property: JsonIgnore] string Path);
 
 /// <summary>What a resolution will need.</summary>
@@ -92,15 +91,17 @@ public sealed class Summoning(
 
     public async Task<MeetingPreview> Preview(GatheringCharter charter)
     {
-        var (listed, expected, voters) = await database.First<(int, int, int)>($"""
-            select count(*), count(case when expected = 1 then 1 end), count(case when eligible = 1 and granted = 0 then 1 end) from ({Rosters.Lines(charter)}) l
+        // One statement for the counts and the names, because finding the roster is what takes the time.
+        var rows = await database.Query<PreviewRow>($"""
+            with roster as materialized ({Rosters.Lines(charter)})
+            select l.member, l.name, l.unit, h.path, (select count(*) from roster) as listed, (select count(*) from roster where expected = 1) as expected,
+                (select count(*) from roster where eligible = 1 and granted = 0) as voters
+            from (select * from roster order by expected desc, unit, name, member limit {RoomLimits.RosterPage}) l
+            join member m on m.id = l.member join node h on h.id = m.node order by l.expected desc, l.unit, l.name, l.member
             """);
+        var (listed, expected, voters) = rows is [var first, ..] ? (first.Listed, first.Expected, first.Voters) : default;
+        var names = rows.Take(expected).Select(static row => new ExpectedPerson(row.Member, row.Name, row.Unit, row.Path)).ToList();
         var invited = charter.Type == GatheringType.JointActivity ? await database.First<int>($"select count(*) from ({Rosters.Invited(charter)}) i") : listed;
-        var names = await database.Query<ExpectedPerson>($"""
-            select l.member, l.name, l.unit, h.path
-            from (select * from ({Rosters.Lines(charter)}) a where expected = 1 order by unit, name, member limit {RoomLimits.RosterPage}) l
-            join member m on m.id = l.member join node h on h.id = m.node order by l.unit, l.name, l.member
-            """);
         var gaps = await Gaps(charter, $"n.id in ({Rosters.Units(charter)}) and {Rosters.IsGap(charter)}");
         return new MeetingPreview(expected, invited, names, gaps, charter.Type.Votes() ? await Needs(voters) : null, charter.Type.NeededToBegin(expected));
     }
@@ -187,4 +188,7 @@ public sealed class Summoning(
         var policy = await policies.On(calendar.DateOf(clock.Now()));
         return new VoteNeeds(voters, Gates.Present(VoteRule.Resolution, voters, policy.HalfIsEnough), Gates.Majority(voters));
     }
+
+    [method: ExplicitConstructor]
+    private sealed record PreviewRow(string Member, string Name, string Unit, string Path, int Listed, int Expected, int Voters);
 }
