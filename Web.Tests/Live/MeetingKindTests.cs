@@ -26,6 +26,19 @@ public sealed class MeetingKindTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task The_preview_leaves_out_a_name_that_is_withheld_from_the_level_above()
+    {
+        using var person = await hub.CallAsync(Tenant.NonRegistered);
+        using var above = await hub.CallAsync(Tenant.OfficerAbove);
+        (await person.PostAsync("/api/me/privacy", """{"requestId":"r-1","audience":"nobody","conflicts":[]}""")).Expect(HttpStatusCode.NoContent);
+
+        var preview = (await above.GetAsync($"/api/nodes/{Tenant.Root}/meeting-preview?type=branchMeeting")).Expect(HttpStatusCode.OK);
+
+        Assert.Equal((8, 7), (preview.Json.GetProperty("expected").GetInt32(), preview.Json.GetProperty("names").GetArrayLength()));
+        Assert.DoesNotContain(Tenant.NonRegistered.Id, preview.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_guest_link_works_for_one_meeting_while_it_is_open_and_for_nothing_else()
     {
         using var officer = await hub.CallAsync(Tenant.Officer);

@@ -56,8 +56,8 @@ public sealed partial class SummonRoutes : IRoutes
             return [];
         }
 
-        // Posts are public, and the chair of a meeting that votes answers for its base.
-        if (charter.Type.SpansUnits() || charter.Type.IsCommittee() || charter.Type.Votes())
+        // Posts are public.
+        if (charter.Type.SpansUnits() || charter.Type.IsCommittee())
         {
             return people;
         }
