@@ -45,7 +45,12 @@ it('a list that holds what it held is the same list: nothing is drawn again', ()
 
 describe('the roster', () => {
   const line = (member: string, presence: RosterLine['presence'], name = member) =>
-    ({ member, name, presence }) as RosterLine
+    ({ member, name, presence, expected: true }) as RosterLine
+  it('never lists somebody who is only invited as absent', () => {
+    const invited = { ...line('a', 'absent'), expected: false }
+    expect(merge([], [invited], 'absent', '')).toEqual([])
+    expect(merge([], [invited], 'all', '')).toEqual([invited])
+  })
   it('puts changed lines in place and lets go of those that no longer match', () => {
     const held = [line('a', 'absent'), line('b', 'absent')]
     const after = merge(held, [line('a', 'present'), line('c', 'absent')], 'absent', '')

@@ -49,7 +49,8 @@ function leave() {
 </template>
 
 <style scoped>
-textarea {
+textarea.input {
+  min-height: 0;
   margin-top: 4px;
 }
 .gist {

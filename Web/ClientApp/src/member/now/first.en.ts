@@ -26,7 +26,7 @@ const words: typeof zh = {
   missed: 'Not attended',
   quietTitle: 'Nothing is planned',
   quiet: 'As soon as a gathering starts, you can take your seat here.',
-  summoned: '{who} summoned a gathering',
+  summoned: '{kind} called by {who}',
   again: 'Reminder: please enter the gathering',
   ends: 'until about {t}',
   'you-kept': 'The red ring is the seat kept for you',

@@ -53,7 +53,7 @@ async function run(method: string, argument: unknown) {
       <span class="tiny quiet">{{ t(isOpen ? 'seats.here' : 'terms.presence.present') }}</span>
     </Seats>
     <p v-if="counts" class="tiny quiet facts">
-      <span>{{ t('room.expected', { n: count(counts.expected) }) }}</span>
+      <span v-if="counts.expected">{{ t('room.expected', { n: count(counts.expected) }) }}</span>
       <span v-if="minutes !== undefined" data-testid="room-attended">{{
         t('room.attended', { n: minutes })
       }}</span>

@@ -78,7 +78,7 @@ async function remindAll() {
 
 <template>
   <section v-if="counts" class="stack roll" tabindex="-1" :aria-label="t('console.roster')">
-    <div v-if="counts.expected" class="hall">
+    <div v-if="counts.expected || live" class="hall">
       <NamedSeats
         v-if="live && people.length && people.length <= MOST_SEATS"
         :people="people"
@@ -93,7 +93,7 @@ async function remindAll() {
       />
     </div>
     <Figures v-if="counts.expected" :counts="counts" />
-    <p v-if="live && reached" class="small quiet said" data-testid="console-reached">
+    <p v-if="live && reached && counts.expected" class="small quiet said" data-testid="console-reached">
       {{ t('console.notified', { n: count(reached.notified) }) }}
       <template v-if="lost">
         · {{ t('console.unreachable', { n: count(lost) }) }}{{ names && t('console.call', { names }) }}

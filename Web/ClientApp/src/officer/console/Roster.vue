@@ -30,8 +30,9 @@ const excuse = (reason: string) => props.room.run('Excuse', excusing.value?.memb
 const missing = (it: RosterLine) => props.live && it.presence === 'absent' && it.expected && !it.withheld
 const failed = shallowRef<Refusal>()
 async function mark({ member, onSite }: RosterLine) {
+  props.roster.hold(member)
   const marking = post('/api/gatherings/{id}/on-site', { member, on: !onSite }, { id: props.room.id })
-  failed.value = await marking.then(() => undefined, refusalOf)
+  failed.value = await marking.then(() => void props.roster.marked(member, !onSite), refusalOf)
 }
 
 /** What is special about somebody: their unit only where several are here. */
@@ -43,7 +44,7 @@ function about(it: RosterLine): string {
       t('console.remindedAt', { t: clock(it.remindedAt) }),
     props.live && it.onSite && t('console.onSite'),
     it.unit !== props.room.brief.value?.nodeName && it.unit,
-    filter.value === 'all' && term('presence', it.presence),
+    it.expected ? filter.value === 'all' && term('presence', it.presence) : t('console.invited'),
     it.category !== 'full' && term('category', it.category),
     it.category !== 'guest' && it.relation !== 'registered' && t('terms.unregistered'),
     it.granted && t('console.granted'),

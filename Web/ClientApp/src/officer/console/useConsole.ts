@@ -46,6 +46,7 @@ export function useConsole(id: string) {
     try {
       brief.value = await readGathering(id)
       planned.value = brief.value.proceedings
+      if (brief.value.type === 'jointActivity') roster.filter.value = 'all'
       counts.value ??= brief.value.counts
       refusal.value = undefined
       if (brief.value.state !== 'planned') void refreshCharts()

@@ -1,4 +1,4 @@
-import { computed, onUnmounted, ref, shallowRef, watch, type Ref } from 'vue'
+import { computed, onUnmounted, reactive, ref, shallowRef, watch, type Ref } from 'vue'
 import { readRoster } from '@/shared/api/gatherings'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Counts, Presence, Refusal, RosterLine, Seat } from '@/shared/api/wire'
@@ -16,6 +16,8 @@ export const isReminded = (line: RosterLine, now: number) =>
   line.presence === 'absent' && now - (line.remindedAt ?? 0) < ONCE_MS
 
 export function matches(line: RosterLine, filter: RosterFilter, search: string): boolean {
+  // Somebody who is only invited is never absent.
+  if (filter === 'absent' && !line.expected) return false
   return (filter === 'all' || line.presence === filter) && line.name.includes(search)
 }
 
@@ -131,8 +133,17 @@ export function useRoster(
     timer = setTimeout(() => void load(), TYPING_MS)
   })
 
-  const shown = computed(() => lines.value.filter((it) => matches(it, filter.value, search.value.trim())))
+  /** Rows marked during the roll call stay in the list, so that the next click doesn't hit somebody else. */
+  const kept = reactive(new Set<string>())
+  watch([filter, search], () => kept.clear())
+  const hold = (member: string) => kept.add(member)
+  const marked = (member: string, onSite: boolean) =>
+    (lines.value = lines.value.map((it) => (it.member === member ? { ...it, onSite } : it)))
+
+  const shown = computed(() =>
+    lines.value.filter((it) => kept.has(it.member) || matches(it, filter.value, search.value.trim())),
+  )
   const people = computed(() => (whole.value ? lines.value : []))
-  return { people, filter, search, shown, next, refusal, busy, load, reminded }
+  return { people, filter, search, shown, next, refusal, busy, load, reminded, hold, marked }
 }
 export type RosterView = ReturnType<typeof useRoster>

@@ -29,6 +29,7 @@ const words: typeof zh = {
   guestLink: 'Invite guests',
   guestLine: 'Scan or open the link and enter your name. It works for this meeting only.',
   guestRenew: 'Replace this link',
+  invited: 'Invited',
   leftRoom: 'Left',
   notEligible: 'No vote',
   withheld: 'Name withheld',

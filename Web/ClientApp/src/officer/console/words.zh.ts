@@ -27,6 +27,7 @@ export default {
   guestLink: '邀请来宾',
   guestLine: '扫码或打开链接，填姓名即可进入。只对本次会议有效。',
   guestRenew: '作废并换一个链接',
+  invited: '受邀',
   leftRoom: '已离席',
   notEligible: '无表决权',
   withheld: '姓名不公开',

@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { GridCentre, StandIn } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
+import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { randomId } from '@/shared/live/ids'
 
@@ -48,7 +49,7 @@ const nameCentre = (unit: string) =>
         data-testid="summon-stand-in"
         @click="name(it)"
       >
-        {{ it.name }}
+        <Icon v-if="it.named" name="check" />{{ it.name }}
       </button>
     </div>
     <p class="tiny quiet">{{ $t('summon.standInsNote') }}</p>

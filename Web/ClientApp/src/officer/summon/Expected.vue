@@ -15,6 +15,9 @@ const { t, count } = useFormat()
     <p v-if="preview.invited !== preview.expected">
       {{ t('summon.invited', { invited: count(preview.invited), expected: count(preview.expected) }) }}
     </p>
+    <p v-if="preview.vote?.base" class="small quiet">
+      {{ t('summon.voters', { n: count(preview.vote.base) }) }}
+    </p>
     <b v-if="preview.vote?.base" data-testid="summon-gate">{{
       t('summon.gate', { present: count(preview.vote.present), ayes: count(preview.vote.ayes) })
     }}</b>
@@ -37,7 +40,7 @@ ul {
   display: flex;
   flex-wrap: wrap;
   gap: 4px 12px;
-  max-height: 14rem;
+  max-height: 18.5rem;
   overflow-y: auto;
 }
 </style>

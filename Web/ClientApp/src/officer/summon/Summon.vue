@@ -160,9 +160,10 @@ function submit() {
       <header class="spread">
         <h1>{{ t('summon.title') }}</h1>
         <button
-          v-if="node && mayFlash"
+          v-if="node"
           type="button"
           class="button"
+          :class="{ unseen: !mayFlash }"
           :aria-busy="busy"
           data-testid="summon-quick"
           @click="quick"
@@ -309,10 +310,9 @@ function submit() {
       </template>
       <h2>{{ t('summon.read') }}</h2>
       <div class="card main" data-testid="summon-preview">
-        <p class="running small">{{ t('now.summoned', { who: node.name }) }}</p>
+        <p class="running small">{{ t('now.summoned', { who: node.name, kind: term('type', type) }) }}</p>
         <h3>{{ said }}</h3>
         <p class="small quiet">
-          {{ term('type', type) }} ·
           {{ planned && !past ? dayClock(fromField(opensAt)) : t('summon.nowWhen') }} ·
           {{ t('common.minutes', { n: minutes }) }}
         </p>
@@ -332,6 +332,10 @@ function submit() {
 <style scoped>
 header {
   flex-wrap: wrap;
+}
+/* It keeps its place, so that the kinds stay under the finger. */
+.unseen {
+  visibility: hidden;
 }
 form {
   gap: 20px;

@@ -39,6 +39,7 @@ const words: typeof zh = {
   unnamed: 'None yet',
   invited: '{invited} invited, {expected} expected',
   gate: 'A vote needs {present} present and {ayes} in favour',
+  voters: 'With a vote: {n}',
   noVoters: 'Nobody here has a vote, so there can be no votes',
   toBegin: 'It begins once {n} are present',
   others: 'and {n} more',

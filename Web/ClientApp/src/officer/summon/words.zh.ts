@@ -32,6 +32,7 @@ export default {
   unnamed: '暂不指定',
   invited: '邀请 {invited} 人，应到 {expected} 人',
   gate: '表决需 {present} 人到会、{ayes} 票赞成',
+  voters: '其中 {n} 人有表决权',
   noVoters: '没有人有表决权，不能表决',
   toBegin: '{n} 人到会才能开始',
   others: '另有 {n} 人',

@@ -134,6 +134,9 @@ article + article {
 .said {
   white-space: pre-wrap;
 }
+textarea.input {
+  min-height: 0;
+}
 .rules {
   max-height: 6rem;
   overflow-y: auto;

@@ -13,7 +13,7 @@ export default {
     members: '党员档案',
     transfers: '关系转接',
     stats: '统计',
-    summon: '召集闪聚',
+    summon: '召集',
     operate: '系统运行',
     back: '返回',
     all: '全部功能',

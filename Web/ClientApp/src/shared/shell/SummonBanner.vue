@@ -27,7 +27,12 @@ const calls = computed(() => {
       id: summons.gathering.id,
       to: `/room/${summons.gathering.id}`,
       line:
-        summons.kind === 'again' ? t('now.again') : t('now.summoned', { who: summons.gathering.nodeName }),
+        summons.kind === 'again'
+          ? t('now.again')
+          : t('now.summoned', {
+              who: summons.gathering.nodeName,
+              kind: t(`terms.type.${summons.gathering.type}`),
+            }),
       title: summons.gathering.topic,
       testid: 'summon-banner',
       dismiss: now.dismiss,
