@@ -120,7 +120,8 @@ const empty = (it: Seated) => !!it.name && (it.state === 'empty' || it.state ===
 }
 p {
   position: absolute;
-  inset: auto 0 0;
+  inset: auto auto 0 50%;
+  transform: translateX(-50%);
   text-align: center;
   line-height: 1.2;
 }
