@@ -87,16 +87,18 @@ public class DemoHub : IAsyncLifetime
     /// speaks the other language: so each story is seen at both widths in both.
     /// </summary>
     /// <param name="worker">With the worker that keeps the app for when the network is away: it fetches every screen at the first visit.</param>
-    internal async Task<Visitor> VisitAsync(string name, bool phone, string locale = "zh-CN", bool worker = false)
+    internal Task<Visitor> VisitAsync(string name, bool phone, string locale = "zh-CN", bool worker = false) =>
+        VisitAsync(Origin, name, phone, (locale == "en-GB") != TestDatabase.OnPostgres, worker);
+
+    internal static async Task<Visitor> VisitAsync(string origin, string name, bool phone, bool english, bool worker = false)
     {
-        var english = (locale == "en-GB") != TestDatabase.OnPostgres;
         var browser = await Chromium.SharedAsync();
         var context = await browser.NewContextAsync(new BrowserNewContextOptions
         {
             ViewportSize = phone ? new ViewportSize { Width = 360, Height = 740 } : new ViewportSize { Width = 1440, Height = 900 },
             HasTouch = phone,
             Locale = english ? "en-GB" : "zh-CN",
-            BaseURL = Origin,
+            BaseURL = origin,
             IgnoreHTTPSErrors = true,
             ServiceWorkers = worker ? ServiceWorkerPolicy.Allow : ServiceWorkerPolicy.Block,
             AcceptDownloads = true,

@@ -37,6 +37,9 @@ public class HubServer : IAsyncLifetime
     /// <summary>The frameworks say so much at their lowest levels that keeping it takes gigabytes over a run.</summary>
     protected virtual LogLevel LogOfFrameworks => LogLevel.Information;
 
+    /// <summary>Serves the built client instead of a few stand-in files.</summary>
+    protected virtual bool ServesClient => false;
+
     /// <summary>May be changed before the start; sign-in is not throttled unless a test says so.</summary>
     public WebSettings Settings { get; } = new() { SignInsPerAddress = 0, DeclarationsPerAddress = 0, RequestsPerMinute = 0, SessionTrust = TimeSpan.FromSeconds(3), MetricsToken = "collector" };
 
@@ -59,7 +62,7 @@ public class HubServer : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Settings.ClientFolder = ClientFolder;
+        Settings.ClientFolder = ServesClient ? Settings.ClientFolder : ClientFolder;
         Directory.CreateDirectory(Path.Combine(ClientFolder, "assets"));
         await File.WriteAllTextAsync(Path.Combine(ClientFolder, "index.html"), "<!doctype html><title>hub</title>");
         await File.WriteAllTextAsync(Path.Combine(ClientFolder, "sw.js"), "// worker");
