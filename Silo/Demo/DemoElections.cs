@@ -75,7 +75,7 @@ internal sealed class DemoElections(RosterPlan plan, RosterMember member, DateTi
         .Must($"update evaluation set stage = {EvaluationStage.Review}, at = {now.AddDays(-3)}, review_ends_at = {now.AddDays(6)} where id = {id}")
         .Must($"update evaluation_grade set grade = {Grade.Qualified}, reason = '按时参加组织生活，认真完成本职工作。' where evaluation = {id}")
         .Must($"update evaluation_grade set grade = {Grade.Excellent}, reason = '旺季主动顶班，带出了新同事。' where evaluation = {id} and place % 6 = 1")
-        .Must(Counted(id, 48, [.. _branch.Select(static (_, place) => place % 6 == 1 ? new[] { 31, 16, 0, 0 } : [place % 9, 46 - (place % 9), 1, 0])]));
+        .Must(Counted(id, 48, [.. _branch.Select(static int[] (_, place) => place % 6 == 1 ? [31, 16, 0, 0] : [place % 9, 46 - (place % 9), 1, 0])]));
 
     private Sql Counted(string box, int ballots, int[][] counts) =>
         $"update secret_box set ballots = {ballots}, result = {JsonSerializer.Serialize(counts)}, closed_at = {now} where id = {box}";
