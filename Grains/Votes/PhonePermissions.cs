@@ -11,7 +11,7 @@ namespace Grains.Votes;
 /// <summary>Permission from above to hold secret votes on phones.</summary>
 /// <param name="Until">Its last day; null if it was withdrawn.</param>
 [method: ExplicitConstructor]
-public sealed record PhonePermission(long Version, string Reason, DateOnly? Until);
+public sealed record PhoneConsent(long Version, string Reason, DateOnly? Until);
 
 /// <summary>Grants the permission or, without a last day, withdraws it.</summary>
 public sealed record AllowPhones(string? RequestId, string? Reason, DateOnly? Until = null);
@@ -19,8 +19,8 @@ public sealed record AllowPhones(string? RequestId, string? Reason, DateOnly? Un
 /// <summary>No rule makes an online ballot valid in a meeting, so secret votes are on paper unless the level above says otherwise.</summary>
 public sealed class PhonePermissions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar) : IFeature
 {
-    public Task<PhonePermission?> Latest(string node) =>
-        database.First<PhonePermission>($"select version, reason, until from phone_permission where node = {node} order by version desc limit 1");
+    public Task<PhoneConsent?> Latest(string node) =>
+        database.First<PhoneConsent>($"select version, reason, until from phone_permission where node = {node} order by version desc limit 1");
 
     public async Task<bool> Allows(string node, DateOnly day) => (await Latest(node))?.Until >= day;
 

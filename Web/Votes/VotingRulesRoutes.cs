@@ -62,4 +62,4 @@ public sealed record MeetingPolicyView(DateOnly Today, MeetingPolicy Policy, Mee
 /// <summary>What the level above has allowed an organisation.</summary>
 /// <param name="Above">The reader speaks for the level above.</param>
 /// <param name="Nodes">This organisation and those directly below it, so that a 党委 can reach the branches of a 总支.</param>
-public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhonePermission? Phones, Exclusion[] Exclusions, DeskNodeView[] Nodes);
+public sealed record NodeVotingView(DateOnly Today, string Name, bool Above, PhoneConsent? Phones, Exclusion[] Exclusions, DeskNodeView[] Nodes);
