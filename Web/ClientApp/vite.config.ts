@@ -51,6 +51,7 @@ export default defineConfig({
         navigateFallback: '/index.html',
         navigateFallbackDenylist: [/^\/api\//, /^\/hub/, /^\/health\//, /^\/metrics/],
         cleanupOutdatedCaches: true,
+        inlineWorkboxRuntime: true,
         importScripts: ['/push.js'],
       },
     }),
@@ -80,14 +81,15 @@ export default defineConfig({
             { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
           ],
         },
+        // Hashes only: the start page and the worker list hundreds of files, and every member downloads both.
         chunkFileNames: (chunk) =>
           chunk.moduleIds.some((id) => OFFICERS.test(id))
-            ? 'assets/officer-[name]-[hash].js'
-            : 'assets/[name]-[hash].js',
+            ? 'assets/officer-[hash].js'
+            : 'assets/[hash].js',
         assetFileNames: (asset) =>
           asset.originalFileNames.some((name) => OFFICERS.test(name))
-            ? 'assets/officer-[name]-[hash][extname]'
-            : 'assets/[name]-[hash][extname]',
+            ? 'assets/officer-[hash][extname]'
+            : 'assets/[hash][extname]',
       },
     },
   },

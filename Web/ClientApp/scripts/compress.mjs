@@ -45,7 +45,7 @@ function visit(key) {
 }
 for (const key of [...MEMBER, ...SCREENS.map((it) => `src/${it}.vue`)]) visit(key)
 
-for (const name of readdirSync(ROOT)) if (/^(sw|workbox-.*)\.js$/.test(name)) files.add(name)
+files.add('sw.js')
 
 let total = 0
 for (const file of files) {
