@@ -75,6 +75,17 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select g.topic, b.poll, case when b.choices is null then 'anonymous' else b.choices end as choices
             from ballot b join gathering g on g.id = b.gathering where b.member = @Member order by b.gathering, b.poll
             """),
+        new("exclusions", "不计入应到", ["exclusion"], """
+            select n.name as organisation, e.ground, e.state, e.asked_at, e.decided_at, e.reason from exclusion e join node n on n.id = e.node
+            where e.member = @Member order by e.asked_at
+            """),
+        new("admissions", "支部大会决议", ["admission"], """
+            select step, day, resolution, state, decided_at from admission where member = @Member order by at
+            """),
+        new("admissionReview", "预审和介绍人", ["admission_review"], """
+            select r.reviewed_on, r.evidence, a.name as first_introducer, b.name as second_introducer
+            from admission_review r left join member a on a.id = r.first_introducer left join member b on b.id = r.second_introducer where r.member = @Member
+            """),
         new("meetingReplies", "会议回复", ["meeting_reply"], """
             select g.topic, g.opens_at from meeting_reply r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at
             """),

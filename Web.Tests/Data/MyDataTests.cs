@@ -25,6 +25,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         ["audit_before"] = "gone after the migration",
         ["study_text"] = "a text that officers published for others: a document of the organisation",
         ["message_policy"] = "a decision of an officer about what messages may say",
+        ["phone_permission"] = "a decision of an officer about an organisation",
         ["vote_policy"] = "a decision of an officer about an organisation",
         ["enterprise_change"] = "a decision of an officer about an enterprise",
         ["signed_text"] = "a text that an officer published for others: a document of the organisation",
