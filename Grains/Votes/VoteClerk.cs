@@ -148,7 +148,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         }
 
         var announced = room.Votes.Announced.Find(one => one.Vote.Subject == asked.Subject);
-        var changes = new Changes().Audit(VoteActions.Announce, room.Id, $"{asked.Subject} {asked.On}");
+        var changes = new Changes().Audit(VoteActions.Announce, room.Id, $"{asked.Subject} {(asked.On ? "added" : "removed")}");
         if (announced is not null && !asked.On)
         {
             room.Votes.Announced.Remove(announced);

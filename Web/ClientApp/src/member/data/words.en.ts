@@ -379,6 +379,11 @@ const words: typeof zh = {
     'vote-policy.applied': 'counted those with leave to vote',
   },
   details: {
+    'vote.added': 'added',
+    'vote.removed': 'removed',
+    'vote.Consented': 'consented',
+    'vote.Declined': 'declined',
+    'vote.Withdrawn': 'withdrawn',
     EnterprisesCsv: 'enterprises (CSV)',
     all: 'all',
     Present: 'present',

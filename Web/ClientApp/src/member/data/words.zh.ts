@@ -375,6 +375,11 @@ export default {
     'vote-policy.applied': '按许可计入表决',
   },
   details: {
+    'vote.added': '列入',
+    'vote.removed': '移出',
+    'vote.Consented': '同意',
+    'vote.Declined': '不同意',
+    'vote.Withdrawn': '撤回',
     EnterprisesCsv: '企业（CSV）',
     all: '全部',
     Present: '已到',
