@@ -68,7 +68,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
             var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
             return (id, await ToldGathering.PlanAsync(
                 _store, journal,
-                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens)
+                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens < now ? opens : now)
                 {
                     Place = "三楼会议室", Guests = true,
                 }.ByKind(),
