@@ -16,12 +16,15 @@ using Grains.Enterprises;
 using Grains.Evaluations;
 using Grains.Funds;
 using Grains.Gatherings;
+using Grains.Halls;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Members;
+using Grains.Minutes;
 using Grains.Offices;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
+using Grains.Plans;
 using Grains.Posts;
 using Grains.Rules;
 using Grains.Study;
@@ -171,6 +174,11 @@ public sealed class RightsMatrixTests
         .. Of("an organiser", typeof(SaveClass), typeof(CancelClass), typeof(RemoveParticipant), typeof(SetClassPlaces), typeof(RevokeCertificate), typeof(SaveBase), typeof(AddVisit)),
         .. Of("an organiser, never for oneself", typeof(CheckInByName)),
         .. Of("an organiser; to enrol, leave or sit an exam, a member who may see the class", typeof(TrainingRequest)),
+        .. Of("invited to the meeting", typeof(AcceptInvitation), typeof(ProposeItem)),
+        .. Of("expected at the meeting and not present", typeof(CatchUpRequest)),
+        .. Of("Moderate; for a kind that votes, its chair or Personnel", typeof(RepeatMeeting), typeof(DecideProposal)),
+        .. Of("Moderate", typeof(PairScreen), typeof(PublishDecision)),
+        .. Of("the hub's clock", typeof(EscalateAppeal)),
         .. Of("a participant", typeof(CheckInByCode), typeof(AnswerExam)),
         .. Of("an officer of the member's branch", typeof(OfferClass), typeof(ExemptMember)),
         .. Of("the root's secretary", typeof(SetTrainingPolicy)),

@@ -87,7 +87,8 @@ public sealed class AgendaProposals(
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         string[] paths = [.. officer.Offices.Select(static office => office.Path)];
-        var open = await Read($"p.state = 'Open' and p.gathering in (select id from gathering where node_path in {paths} and state <> 'Cancelled')");
+        Sql own = $"select id from gathering where node_path in {paths} and state <> 'Cancelled'";
+        var open = await Read($"p.state = 'Open' and p.gathering in ({own})");
         var matters = new List<Matter>();
         foreach (var proposal in open.DistinctBy(static it => it.Gathering))
         {

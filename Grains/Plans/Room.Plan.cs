@@ -33,7 +33,7 @@ public sealed record AcceptInvitation(Actor By) : RoomCommand(By)
 
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
-        draft.Add(new PlanFact($"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"));
+        draft.Add(PlanFact.May($"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"));
         return room.DecideWithdraw(new WithdrawExcuse(By, By.Member), draft);
     }
 }
@@ -49,7 +49,7 @@ public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal,
         var answer = room.Decide(new SetAgenda(By, [.. room.Proceedings.Agenda, new AgendaItem(Title)]), draft);
         if (answer.Refusal is null)
         {
-            draft.Add(new PlanFact(AgendaProposals.Close(Proposal, ProposalState.Accepted, "", draft.At), Must: true));
+            draft.Add(PlanFact.Must(AgendaProposals.Close(Proposal, ProposalState.Accepted, "", draft.At)));
             draft.Audit(By.Member, PlanActions.DecideProposal, room.Id);
         }
 
@@ -58,9 +58,13 @@ public sealed record AcceptProposal(Actor By, [property: Id(0)] string Proposal,
 }
 
 /// <summary>A change to a plan that the room does not keep in memory.</summary>
-internal sealed record PlanFact(Sql Statement, bool Must = false) : IRoomFact
+internal sealed record PlanFact(RowWrite Write) : IRoomFact
 {
-    RowWrite IRoomFact.Row(string gathering) => Statement.Write(Must);
+    public static PlanFact May(Sql statement) => new(Sql.May(statement));
+
+    public static PlanFact Must(Sql statement) => new(Sql.Must(statement));
+
+    RowWrite IRoomFact.Row(string gathering) => Write;
 }
 
 /// <summary>A planned meeting is moved, cancelled, or not held for lack of a chair.</summary>
@@ -91,7 +95,7 @@ internal sealed partial class Room
         }
 
         Charter = Charter with { OpensAt = opensAt, Place = place };
-        draft.Add(new PlanFact($"update gathering set opens_at = {opensAt}, place = {place}, revision = revision + 1 where id = {Id}"));
+        draft.Add(PlanFact.May($"update gathering set opens_at = {opensAt}, place = {place}, revision = revision + 1 where id = {Id}"));
         TellInvited(draft, Urgency.Meeting, Id, to.By);
         draft.Audit(to.By.Member, RoomActions.Reschedule, Id, $"{opensAt.ToUnixTimeMilliseconds()}");
         draft.News.Add(("planned", null));
@@ -133,8 +137,8 @@ internal sealed partial class Room
     {
         Change(draft, Terms with { State = state, OpenedAt = null, ClosedAt = draft.At });
         ForgetReplies(draft);
-        draft.Add(new PlanFact($"delete from roster_line where gathering = {Id}"));
-        draft.Add(new PlanFact($"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {Id}"));
+        draft.Add(PlanFact.May($"delete from roster_line where gathering = {Id}"));
+        draft.Add(PlanFact.May($"update gathering set frozen = 0, cancel_reason = {reason}, revision = revision + 1 where id = {Id}"));
         draft.News.Add(("closed", null));
     }
 
@@ -156,9 +160,9 @@ internal sealed partial class Room
 
     private void ForgetReplies(Draft draft)
     {
-        draft.Add(new PlanFact($"delete from meeting_reply where gathering = {Id}"));
-        draft.Add(new PlanFact($"delete from excuse where gathering = {Id}"));
-        draft.Add(new PlanFact($"delete from inbox where place = {Id} and urgency = {Urgency.Meeting}"));
+        draft.Add(PlanFact.May($"delete from meeting_reply where gathering = {Id}"));
+        draft.Add(PlanFact.May($"delete from excuse where gathering = {Id}"));
+        draft.Add(PlanFact.May($"delete from inbox where place = {Id} and urgency = {Urgency.Meeting}"));
     }
 
     private void TellInvited(Draft draft, Urgency urgency, string place, Actor by)
@@ -170,6 +174,6 @@ internal sealed partial class Room
             where w.member <> {by.Member}
             on conflict do nothing
             """;
-        draft.Add(new PlanFact(insert));
+        draft.Add(PlanFact.May(insert));
     }
 }
