@@ -131,7 +131,7 @@ public class RosterReadingTests
     {
         var plan = Plan(Headings + Row(post: "书记、党委副书记") + Row(name: "李四", phone: "", post: "示例集团党委书记；支部委员"));
         Assert.Equal(
-            [("m-1", Role.Secretary, "b-3"), ("m-1", Role.Deputy, "b-2"), ("m-2", Role.Secretary, "b-1")],
+            [("m-1", Role.Secretary, "b-3"), ("m-1", Role.Deputy, "b-2"), ("m-2", Role.Secretary, "b-1"), ("m-2", Role.CommitteeMember, "b-3")],
             plan.Offices.Select(office => (office.Member, office.Role, office.Node)));
     }
 

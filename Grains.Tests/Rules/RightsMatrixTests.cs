@@ -66,7 +66,7 @@ public sealed class RightsMatrixTests
         Assert.Equal("", string.Join(' ', listed.GroupBy(static name => name).Where(static same => same.Count() > 1).Select(static same => same.Key)));
         var all = Found().Distinct().Order(StringComparer.Ordinal).ToList();
         Assert.True(all.Count > 90, "The commands were not found.");
-        Assert.Equal("", string.Join(' ', all.Except(listed)));
+        Assert.False(all.Except(listed).Any(), $"No row for {string.Join(", ", all.Except(listed))}.");
         Assert.Equal("", string.Join(' ', listed.Except(all)));
     }
 
@@ -137,7 +137,15 @@ public sealed class RightsMatrixTests
         .. Of("to cancel: the committee or Superior; to dispute: one's own", typeof(GiveReason)),
         .. Of("Appoint", typeof(Appoint)),
         .. Of("one's own, else Appoint", typeof(EndOffice)),
-        .. Of("Superior", typeof(SetVotePolicy)),
+        .. Of("Superior", typeof(SetVotePolicy), typeof(AllowPhones)),
+        .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),
+        .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
+        .. Of("Personnel at the approving committee", typeof(RecordReview)),
+        .. Of("the root's secretary", typeof(SetMeetingPolicy)),
+        .. Of("may chair the meeting", typeof(EnterLate), "IGatheringGrain.ChairDesk"),
+        .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.Conduct"),
+        .. Of("may know of the meeting", "IGatheringGrain.Votes"),
+        .. Of("a voter who is inside", typeof(CastBallot), "IGatheringGrain.VoteNames"),
         .. Of("Personnel, never for oneself", typeof(TakeStep)),
         .. Of("anyone; a member whose relation is not registered here", typeof(Declare)),
         .. Of("Personnel of the desk and of the branch", typeof(AcceptDeclaration)),

@@ -122,7 +122,7 @@ public abstract class PollSuite(DatabaseFixture fixture) : IAsyncLifetime
         // The rows of one batch lie by member id, not in the order of the votes.
         var rows = await Scene.Gatherings.Polls(id, Scene.None);
         Assert.Equal(["m-1", "m-2", "m-3", "m-4"], rows.Ballots.Select(static b => b.Member));
-        Assert.Equal([1, 3, 0, 0, 0, 0, 0, 0, 0, 0], Assert.Single(rows.Counts).Counts!);
+        Assert.Equal([1, 3, .. new int[18]], Assert.Single(rows.Counts).Counts!);
     }
 
     [Fact]

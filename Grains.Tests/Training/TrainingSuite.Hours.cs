@@ -26,7 +26,9 @@ public abstract partial class TrainingSuite
     {
         foreach (var type in Enum.GetValues<GatheringType>())
         {
-            await GatherAsync(type, 60, (_member, 60));
+            // Held as a 闪聚, because some kinds would not let this member in.
+            var held = await GatherAsync(GatheringType.Flash, 60, (_member, 60));
+            await Get<HubDatabase>().Execute($"update gathering set type = {type} where id = {held}");
         }
 
         var (branch, group) = (await GatherAsync(GatheringType.Flash, 30, (_member, 30)), await GatherAsync(GatheringType.Flash, 30, (_member, 30)));

@@ -14,6 +14,8 @@ public sealed class EveryScreenTests(DemoHub hub)
     /// <summary>Headings and rows name units, and those have Chinese names.</summary>
     private const string Labels = "legend,[role=tab],thead th,.button,.field > label,.field > span";
 
+    private const string Planned = "g-planned000000000000000";
+
     private static readonly string[] Officers =
     [
         "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/cards", "/org/unit-transfer",
@@ -28,7 +30,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/me/suggestions",
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
         "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password",
-        "/meeting/g-demo-plan0000000000000", "/decisions", "/check-in/g-demo-plan0000000000000",
+        $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",
         "/elections", "/elections/el-demo", "/posts/pe-demo-vote", "/evaluations/ev-demo-grades",
         "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
     ];
@@ -74,6 +76,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         var source = await secretary.Page.ContentAsync();
         Assert.DoesNotContain(new[] { secretary, phone, english }, it => source.Contains(it.Name, StringComparison.Ordinal));
         faults.AddRange(await InterruptAsync(secretary, phone, english));
+        await PlanAsync(secretary, gathering);
         faults.AddRange(await WalkAsync(phone, Members));
         faults.AddRange(await WalkAsync(english, Members, again: true));
         Assert.True(faults.Count == 0, string.Join("\n", faults));
@@ -93,6 +96,20 @@ public sealed class EveryScreenTests(DemoHub hub)
         await officer.Page.Locator("main h1").First.WaitForAsync();
         faults.AddRange(await WalkAsync(officer, Officers, again: true));
         Assert.True(faults.Count == 0, string.Join("\n", faults));
+    }
+
+    /// <summary>Plans a meeting for the people of the running one.</summary>
+    private static async Task PlanAsync(Visitor secretary, string running)
+    {
+        var api = secretary.Context.APIRequest;
+        var brief = (await (await api.GetAsync($"/api/gatherings/{running}")).JsonAsync())!.Value;
+        var (node, opensAt) = (brief.GetProperty("node").GetString(), brief.GetProperty("opensAt").GetInt64() + TimeSpan.MillisecondsPerDay);
+        var answer = await api.PostAsync("/api/gatherings", new APIRequestContextOptions
+        {
+            DataObject = new { id = Planned, node, subtree = true, type = "branchMeeting", topic = "Next year", opensAt, place = "二楼活动室", agenda = new[] { new { title = "讨论工作计划" } } },
+            Headers = new Dictionary<string, string> { [Web.Security.OwnOrigin.Header] = "1" },
+        });
+        Assert.True(answer.Ok, await answer.TextAsync());
     }
 
     /// <summary>Whoever holds the phone in one hand speaks, votes and raises a hand with its thumb: nothing of it stands in the upper third.</summary>

@@ -4,6 +4,8 @@ using Grains.Clock;
 using Grains.Gatherings;
 using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Web.Live.Node;
 using Web.Tests.Support;
 
 namespace Web.Tests.Meetings;
@@ -45,10 +47,12 @@ public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<Hu
         await Do(Secretary, $"{id}/minutes", new { version = 1, messages });
     }
 
-    private Task Pass(string id, TimeSpan time)
+    private async Task Pass(string id, TimeSpan time)
     {
         hub.Clock.Elapse(time);
-        return hub.GrainFactory.GetGrain<IGatheringGrain>(id).Tick();
+        // The jump ends the web node's lease, and notices would be lost until its next turn.
+        await hub.Services.GetServices<IHostedService>().OfType<GatewayNode>().Single().Register();
+        await hub.GrainFactory.GetGrain<IGatheringGrain>(id).Tick();
     }
 
     private Task Wake<T>(DateTimeOffset now)

@@ -81,13 +81,15 @@ public sealed partial class GatewayNode(
         }
     }
 
+    internal Task Register() => grains.Directory.Register(options.Node, _listener!);
+
     private async Task Duties(bool renewal)
     {
         await Try("sessions", sessions.Check);
         await Try("online", () => online.Report(renewal));
         await Try("relays", relays.Sweep);
         await Try("figures", figures.Report);
-        await Try("register", () => grains.Directory.Register(options.Node, _listener!));
+        await Try("register", Register);
         if (renewal)
         {
             await Try("branches", branches.Renew);
