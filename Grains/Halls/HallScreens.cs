@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Rules;
 using Grains.Time;
 using Storage;
@@ -16,7 +17,7 @@ public sealed record PairScreen(string? RequestId, string? Code);
 public sealed record HallScreen(string? Code, string? Gathering);
 
 /// <summary>Screens in halls. Nobody signs in on one: an officer pairs it with one meeting, and the pairing ends with that meeting.</summary>
-public sealed class HallScreens(CommandRunner commands, HubDatabase database, LogQueries log, TimeProvider clock) : IFeature
+public sealed class HallScreens(CommandRunner commands, HubDatabase database, LogQueries log, MeetingLogs logs, TimeProvider clock) : IFeature
 {
     private const int CodeDigits = 8;
 
@@ -52,6 +53,12 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
             return Rulebook.NotOpen;
         }
 
+        // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
+        if (by.Member != meeting.Charter.Summoner && await logs.Ask(meeting.Charter.Id, by.Member) is { } outside)
+        {
+            return outside;
+        }
+
         var code = string.Concat((asked.Code ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow));
         return await database.First<string>($"select id from hall_screen where code = {code} and at > {now - CodeLife}") is { } screen
             ? new Changes().Audit(HallActions.Pair, meeting.Charter.Id)
@@ -71,8 +78,10 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
             by.Member);
 
     /// <summary>The text without its author. It leaves the screen if it is hidden, or edited into something that no officer has chosen.</summary>
-    public async Task<string?> Pinned(string gathering) =>
+    /// <param name="officer">The reader, who must be allowed to read the log; null for a paired screen.</param>
+    public async Task<string?> Pinned(string gathering, string? officer) =>
         await database.First<(long Seq, DateTimeOffset At)?>($"select pinned, pinned_at from hall where gathering = {gathering} and pinned is not null") is var (seq, at)
+        && (officer is null || await logs.Ask(gathering, officer) is null)
         && await log.Visible(gathering, [seq]) is [var message] && !(message.EditedAt > at) ? message.Text : null;
 
     private static string IdOf(string token) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));

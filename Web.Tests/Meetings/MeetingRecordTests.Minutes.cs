@@ -203,6 +203,24 @@ public sealed partial class MeetingRecordTests
     }
 
     [Fact]
+    public async Task Flags_and_pins_show_nothing_of_a_life_meeting_to_an_officer_who_was_not_inside()
+    {
+        var id = await Call(GatheringType.OrganisationalLife);
+        await Come(id, Secretary, Member, Other);
+        var seq = await Say(id, Member, "impatient");
+        await hub.SubmitAsync(id, new Flag(await As(Other), seq, "离题"));
+        await Do(Secretary, $"{id}/pin", new { seq });
+
+        foreach (var path in new[] { $"{id}/flags", $"{id}/hall", $"{id}/screens" })
+        {
+            Assert.Contains("impatient", (await Get(Secretary, path)).Text, StringComparison.Ordinal);
+            Assert.DoesNotContain("impatient", (await Get(Above, path)).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
+        }
+
+        await Do(Above, $"{id}/screens", new { requestId = Request, code = "12345678" }, "log.private");
+    }
+
+    [Fact]
     public async Task A_log_is_kept_for_3_years_and_the_minutes_keep_their_quotes()
     {
         var id = await Call();

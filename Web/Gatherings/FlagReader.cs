@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Web.Api;
@@ -12,7 +13,7 @@ namespace Web.Gatherings;
 /// For officers: the one place where the text of a hidden message is still read. Whoever asks again and again tells what is
 /// known already: only a look that shows something new is one, and on record.
 /// </summary>
-public sealed class FlagReader(LogQueries log, Looks looks) : IFeature
+public sealed class FlagReader(LogQueries log, MeetingLogs logs, Looks looks) : IFeature
 {
     /// <param name="place">The gathering or study item.</param>
     /// <param name="officer">Whether the reader judges there; null: for them it is not there.</param>
@@ -23,7 +24,9 @@ public sealed class FlagReader(LogQueries log, Looks looks) : IFeature
             return Answers.Refused(officer is null ? Rulebook.NotFound : Rulebook.OfficerOnly);
         }
 
-        var view = new FlagsView(await log.Flags(place, by.Member, cancellation), await log.Appeals(place, by.Member, cancellation), "");
+        // A flag must not carry words out of a 生活会. An appeal may: its author asks for them to be read.
+        var flags = await logs.Ask(place, by.Member) is null ? await log.Flags(place, by.Member, cancellation) : [];
+        var view = new FlagsView(flags, await log.Appeals(place, by.Member, cancellation), "");
         var version = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8));
         return version == known ? Results.NoContent()
             : await looks.NoteAsync(by.Member, MessageActions.ReadFlags, place, "") is { } refusal ? Answers.Refused(refusal)

@@ -64,7 +64,8 @@ public sealed record HallCandidate(string Name, int? Ayes, bool Elected);
 /// <summary>Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by accident.</summary>
 public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQueries log, VoteQueries votes, HallScreens screens, HallCodes codes, TimeProvider clock) : IFeature
 {
-    public async Task<HallView> Read(GatheringSummary meeting)
+    /// <param name="officer">Null for a paired screen.</param>
+    public async Task<HallView> Read(GatheringSummary meeting, string? officer)
     {
         var (charter, terms) = (meeting.Charter, meeting.Terms);
         var isOpen = terms.State == GatheringState.Open;
@@ -76,7 +77,7 @@ public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQ
             [.. terms.Proceedings.Agenda.Select(static item => item.Title)], terms.Proceedings.Current,
             new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused), GateOf(counts.Voting, vote),
             HallSpeaker.Of(speaker), HallPoll.Of(poll), vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
-            isOpen ? await screens.Pinned(charter.Id) : null, isOpen ? await codes.Current(charter.Id) : null);
+            isOpen ? await screens.Pinned(charter.Id, officer) : null, isOpen ? await codes.Current(charter.Id) : null);
     }
 
     /// <summary>What is being decided, or else what was decided last. A vote's result leaves with its agenda item.</summary>

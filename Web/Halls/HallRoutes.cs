@@ -21,9 +21,9 @@ public sealed class HallRoutes : IRoutes
     {
         api.MapPost("/hall", Register).AllowAnonymous();
         api.MapGet("/hall", Show).AllowAnonymous();
-        api.MapGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) => ForOfficer(entrance, it => reader.Read(it.Gathering)));
+        api.MapGet("/gatherings/{id}/hall", (Entrance? entrance, HallReader reader) => ForOfficer(entrance, it => reader.Read(it.Gathering, it.Actor.Member)));
         api.MapGet("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) =>
-            ForOfficer(entrance, async it => new HallScreensView(await screens.Count(it.Id), await screens.Pinned(it.Id))));
+            ForOfficer(entrance, async it => new HallScreensView(await screens.Count(it.Id), await screens.Pinned(it.Id, it.Actor.Member))));
         api.MapPost("/gatherings/{id}/screens", (PairScreen asked, Entrance? entrance, HallScreens screens) =>
             entrance.RunAsOfficer(it => screens.Pair(it.Actor, it.Gathering, asked)));
         api.MapDelete("/gatherings/{id}/screens", (Entrance? entrance, HallScreens screens) => entrance.RunAsOfficer(it => screens.Unpair(it.Actor, it.Id)));
@@ -46,7 +46,7 @@ public sealed class HallRoutes : IRoutes
     {
         var screen = context.Request.Cookies[Cookie] is { } token ? await screens.Find(token) : null;
         return screen?.Gathering is { } id && await gatherings.One(id) is { } meeting
-            ? new HallScreenView(null, await reader.Read(meeting))
+            ? new HallScreenView(null, await reader.Read(meeting, officer: null))
             : new HallScreenView(screen?.Code, null);
     }
 
