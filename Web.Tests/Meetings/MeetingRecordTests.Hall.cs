@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Grains.Gatherings;
+using Grains.Rules;
 using Grains.Votes;
 using Web.Halls;
 using Web.Tests.Support;
@@ -62,6 +63,28 @@ public sealed partial class MeetingRecordTests
 
         Assert.Equal([new HallCandidate("Ann", 2, false), new HallCandidate("Bo", 6, true)], HallVote.Of(vote, 0).Candidates);
         Assert.DoesNotMatch("Sam|Cy|m-", JsonSerializer.Serialize(HallVote.Of(vote, 0)));
+    }
+
+    [Fact]
+    public async Task The_wall_shows_how_many_a_democratic_life_meeting_needs_to_begin()
+    {
+        var id = await Call(GatheringType.DemocraticLife);
+        await Come(id, Secretary, Above);
+        var (gate, seats) = (await Read(Secretary, $"{id}/hall", "gate"), await Read(Secretary, $"{id}/hall", "seats"));
+        Assert.Equal(1, gate.GetProperty("present").GetInt32());
+        Assert.Equal(GatheringType.DemocraticLife.NeededToBegin(seats.GetProperty("expected").GetInt32()), gate.GetProperty("needed").GetInt32());
+    }
+
+    [Fact]
+    public async Task A_poll_that_is_still_open_returns_to_the_wall_after_a_vote()
+    {
+        var (id, chair) = (await Call(GatheringType.BranchMeeting), await As(Secretary));
+        await Come(id, Secretary, Member);
+        await hub.SubmitAsync(id, new PreparePoll(chair, new PollForm("p", "哪天", ["周三", "周五"], 1, Anonymous: false, Electorate.Everyone)), new OpenPoll(chair, "p"));
+        await VoteAye(id, Secretary, Member);
+        await Do(Secretary, $"{id}/votes/v-1/close", new { });
+        await hub.SubmitAsync(id, new GoToItem(chair, 1));
+        Assert.Equal("哪天", (await Read(Secretary, $"{id}/hall", "poll")).GetProperty("title").GetString());
     }
 
     [Fact]

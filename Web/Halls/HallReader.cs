@@ -75,7 +75,7 @@ public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQ
         return new HallView(
             charter.Id, charter.NodeName, charter.Type, charter.Topic, terms.State, charter.OpensAt, terms.ClosesAt, clock.GetUtcNow(),
             [.. terms.Proceedings.Agenda.Select(static item => item.Title)], terms.Proceedings.Current,
-            new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused), GateOf(counts.Voting, vote),
+            new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused), GateOf(counts.Voting, vote) ?? GateToBegin(meeting, counts),
             HallSpeaker.Of(speaker), HallPoll.Of(poll), vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
             isOpen ? await screens.Pinned(charter.Id, officer) : null, isOpen ? await codes.Current(charter.Id) : null);
     }
@@ -90,8 +90,18 @@ public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQ
             return (poll, null);
         }
 
-        return (null, vote.State == VoteState.Open || (vote.Item ?? 0) == meeting.Terms.Proceedings.Current ? vote : null);
+        if (vote.State == VoteState.Open || (vote.Item ?? 0) == meeting.Terms.Proceedings.Current)
+        {
+            return (null, vote);
+        }
+
+        return (poll is { Closed: false } ? poll : null, null);
     }
+
+    private static HallGate? GateToBegin(GatheringSummary meeting, Counts counts) =>
+        meeting.Terms is { State: GatheringState.Open, Proceedings.Current: 0 } && meeting.Charter.Type.NeededToBegin(counts.Expected) is > 0 and var needed
+            ? new HallGate(counts.Inside, needed)
+            : null;
 
     private static HallGate? GateOf(VotingCounts? voting, VoteRecord? vote) => (voting, vote) switch
     {
