@@ -191,6 +191,12 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideClose(Close close, Draft draft)
     {
+        // Closing rules out every vote still to come, so an observer can't do it over the chair's head.
+        if (Charter.Type.Votes() && !MayChair(close.By) && !ChairIsGone(draft.At))
+        {
+            return Refuse(Rulebook.ChairOnly);
+        }
+
         if (Votes.Open is not null)
         {
             return Refuse(Rulebook.VoteRunning);

@@ -221,6 +221,17 @@ public sealed partial class MeetingRecordTests
     }
 
     [Fact]
+    public async Task An_observer_closes_a_meeting_that_votes_only_once_its_chair_is_gone()
+    {
+        var id = await Call(GatheringType.BranchMeeting);
+        await Come(id, Secretary, Above);
+        Assert.Equal("chair.only", (await Try(id, new Close(await As(Above))))?.Rule);
+        await hub.SubmitAsync(id, new Exit(await As(Secretary), "d-1", Lost: false));
+        await Pass(id, RoomLimits.ChairAway);
+        Assert.Null(await Try(id, new Close(await As(Above))));
+    }
+
+    [Fact]
     public async Task A_log_is_kept_for_3_years_and_the_minutes_keep_their_quotes()
     {
         var id = await Call();
