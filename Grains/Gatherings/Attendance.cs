@@ -257,7 +257,7 @@ internal sealed partial class Room
         return Done with { At = draft.At };
     }
 
-    internal RoomAnswer DecideWithdraw(WithdrawExcuse withdraw, Draft draft)
+    internal RoomAnswer DecideWithdraw(WithdrawExcuse withdraw, Draft draft, string action = AttendanceActions.WithdrawExcuse)
     {
         if (withdraw.Member != withdraw.By.Member && !IsOfficer(withdraw.By))
         {
@@ -269,7 +269,7 @@ internal sealed partial class Room
         {
             var fact = new Excuse(withdraw.Member, "", withdraw.By.Member, draft.At);
             draft.Add(fact);
-            draft.Audit(withdraw.By.Member, AttendanceActions.WithdrawExcuse, Charter.Id, withdraw.Member);
+            draft.Audit(withdraw.By.Member, action, Charter.Id, withdraw.Member);
             Attendance.Apply(fact);
         }
 
@@ -280,6 +280,7 @@ internal sealed partial class Room
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class AttendanceActions
 {
+    public const string Accept = "attendance.accept";
     public const string Excuse = "attendance.excuse";
     public const string Export = "attendance.export";
     public const string OffSite = "attendance.off-site";

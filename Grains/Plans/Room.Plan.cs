@@ -34,7 +34,7 @@ public sealed record AcceptInvitation(Actor By) : RoomCommand(By)
     internal override RoomAnswer DecideIn(Room room, Draft draft)
     {
         draft.Add(PlanFact.May($"insert into meeting_reply (gathering, member) values ({room.Id}, {By.Member}) on conflict do nothing"));
-        return room.DecideWithdraw(new WithdrawExcuse(By, By.Member), draft);
+        return room.DecideWithdraw(new WithdrawExcuse(By, By.Member), draft, AttendanceActions.Accept);
     }
 }
 

@@ -232,6 +232,14 @@ public sealed partial class MeetingRecordTests
     }
 
     [Fact]
+    public async Task Accepting_an_invitation_is_not_audited_as_a_withdrawn_excuse()
+    {
+        var id = await Call(ahead: TimeSpan.FromDays(1));
+        await Do(Member, $"{id}/reply", new { coming = true });
+        Assert.Equal(["attendance.accept"], await Database.Query<string>($"select action from audit where subject = {id} and action like 'attendance.%'"));
+    }
+
+    [Fact]
     public async Task A_log_is_kept_for_3_years_and_the_minutes_keep_their_quotes()
     {
         var id = await Call();

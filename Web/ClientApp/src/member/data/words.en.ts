@@ -214,6 +214,7 @@ const words: typeof zh = {
     'poll.open': 'opened a poll',
     'poll.close': 'closed a poll',
     'attendance.excuse': 'excused someone',
+    'attendance.accept': 'accepted an invitation',
     'attendance.withdraw-excuse': 'withdrew an excuse',
     'census.look': 'looked at census names',
     'census.opened': 'started a census',

@@ -210,6 +210,7 @@ export default {
     'poll.open': '开始投票',
     'poll.close': '结束投票',
     'attendance.excuse': '登记请假',
+    'attendance.accept': '回复参加',
     'attendance.withdraw-excuse': '撤销请假',
     'census.look': '查看摸排名单',
     'census.opened': '发起摸排',
