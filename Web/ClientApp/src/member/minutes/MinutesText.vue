@@ -16,7 +16,7 @@ const facts = computed(() => {
   const { openedAt, closedAt, counts } = props.minutes
   return {
     time: `${date(openedAt)} ${t('minutes.from', { from: clock(openedAt), to: clock(closedAt) })}`,
-    place: props.content.place || t('minutes.online'),
+    place: props.content.place || (props.content.enteredLater ? '—' : t('minutes.online')),
     chair: props.content.chairs.join(t('minutes.comma')),
     recorder: props.content.recorder ?? '—',
     attendance: t('minutes.invariant', {
@@ -159,6 +159,10 @@ footer {
   display: none;
 }
 @media print {
+  /* Signatures on a page of their own could be put under any text. */
+  footer {
+    break-before: avoid;
+  }
   .signed {
     padding-right: 8px;
   }
