@@ -70,6 +70,8 @@ th[scope='row'] {
   }
 }
 th .link {
+  display: inline-block;
+  text-wrap: balance;
   margin-right: 8px;
 }
 .kind {
