@@ -62,7 +62,7 @@ public sealed class Constituencies(HubDatabase database, IOrganisationStore orga
     public Task<IReadOnlyList<string>> PartyMembers(NodeRow node) => database.Query<string>(PartyMembersOf(node));
 
     /// <summary>The members who hide their membership from this reader.</summary>
-    public async Task<HashSet<string>> Hidden(Constituency unit, IEnumerable<string> members)
+    internal async Task<HashSet<string>> Hidden(Constituency unit, IEnumerable<string> members)
     {
         // Groups do not divide a constituency: everybody counts as being on one roster.
         var reader = unit.By with { Path = unit.Node.Path };
