@@ -83,9 +83,7 @@ export default defineConfig({
         },
         // Hashes only: the start page and the worker list hundreds of files, and every member downloads both.
         chunkFileNames: (chunk) =>
-          chunk.moduleIds.some((id) => OFFICERS.test(id))
-            ? 'assets/officer-[hash].js'
-            : 'assets/[hash].js',
+          chunk.moduleIds.some((id) => OFFICERS.test(id)) ? 'assets/officer-[hash].js' : 'assets/[hash].js',
         assetFileNames: (asset) =>
           asset.originalFileNames.some((name) => OFFICERS.test(name))
             ? 'assets/officer-[hash][extname]'

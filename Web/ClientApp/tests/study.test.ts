@@ -143,7 +143,9 @@ describe('Today', () => {
     useSaved('later', () => [{ what: '志愿活动' }])
     useSaved('sessions', () => [{ what: '支部大会' }])
     const page = mount(Offline, { global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } } })
-    expect(page.text()).toMatch(/没有网络.*支部大会.*kept.*同感.*转往二支部.*志愿活动.*上周党课.*今天就到这里/s)
+    expect(page.text()).toMatch(
+      /没有网络.*支部大会.*kept.*同感.*转往二支部.*志愿活动.*上周党课.*今天就到这里/s,
+    )
     session.ended()
     expect(readSaved()).toEqual({})
   })

@@ -11,8 +11,7 @@ const { count } = useFormat()
   <ul :class="{ many: rows.length > 4, crowded: rows.length > 12 }">
     <li v-for="(row, index) in rows" :key="index">
       <p>
-        <span>{{ row.label }}</span
-        ><b v-if="row.votes != null">{{ count(row.votes) }}</b>
+        <span>{{ row.label }}</span><b v-if="row.votes != null">{{ count(row.votes) }}</b>
       </p>
       <Bar
         v-if="row.votes != null"

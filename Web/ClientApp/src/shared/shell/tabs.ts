@@ -2,7 +2,8 @@
 export const TABS = {
   now: /^\/$/,
   study: /^\/(study|search)(\/|$)/,
-  branch: /^\/(branch|elections|posts|evaluations|find|groups|register|room|minutes|meeting|check-in|decisions)(\/|$)/,
+  branch:
+    /^\/(branch|elections|posts|evaluations|find|groups|register|room|minutes|meeting|check-in|decisions)(\/|$)/,
   me: /^\/(me|points|ask|transfer|card|password|leave)(\/|$)/,
   desk: /^\/(org|desk|stats|census|console|summon|operate)(\/|$)/,
 }
