@@ -49,6 +49,13 @@ public sealed class MonthLines(HubDatabase database, MonthFacts facts, IGrainFac
         long? Sum(MonthFigure it) => figures.Exists(row => row[(int)it] is null) ? decided?[(int)it] : figures.Sum(row => row[(int)it]);
     }
 
+    /// <summary>The events behind a figure, including what the member is reading right now.</summary>
+    public async Task<IReadOnlyList<MonthEvent>> Events(string member, Month month, MonthFigure figure, CancellationToken cancellation)
+    {
+        await grains.GetGrain<IReadingGrain>(member).StoreTotals();
+        return await facts.Events(member, month, figure, cancellation);
+    }
+
     /// <summary>What the facts and the decisions say now, whatever was filed; null for who is in no filing. A figure in dispute has no number.</summary>
     internal async Task<long?[]?> Count(string member, Month month, CancellationToken cancellation = default) =>
         (await Now(member, month, cancellation)).Figures is { Count: > 0 } rows

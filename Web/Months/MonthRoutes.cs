@@ -19,9 +19,9 @@ public sealed class MonthRoutes : IRoutes
         api.MapGet("/me/month", async Task<Answer<MonthLine>> (string? month, HttpContext context, MonthLines lines, CancellationToken cancellation) =>
             lines.Shown(month) is { } shown ? await lines.Of(context.User.Member(), shown, cancellation) : Rulebook.Invalid);
         api.MapGet("/me/month/{figure}", async Task<Answer<MonthEvents>> (
-            string figure, string? month, HttpContext context, MonthLines lines, MonthFacts facts, CancellationToken cancellation) =>
+            string figure, string? month, HttpContext context, MonthLines lines, CancellationToken cancellation) =>
             lines.Shown(month) is { } shown && MonthLines.FigureOf(figure) is { } of
-                ? new MonthEvents(await facts.Events(context.User.Member(), shown, of, cancellation)) : Rulebook.Invalid);
+                ? new MonthEvents(await lines.Events(context.User.Member(), shown, of, cancellation)) : Rulebook.Invalid);
         api.MapGet("/filings", async Task<Answer<ReceivedFilings>> (Acting by, ReceivedQueries received, TimeProvider clock, CancellationToken cancellation) =>
             DataRights.Rolls(by) is { Count: > 0 } paths
                 ? await received.Of([.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])], clock.Now(), cancellation)
