@@ -64,6 +64,17 @@ public abstract partial class ElectionSuite
     }
 
     [Fact]
+    public async Task Once_a_lone_ballot_is_counted_its_voters_row_looks_like_all_others()
+    {
+        await OpenPostVoteAsync(members: 5, 0);
+        var box = $"{_id}-1";
+        Assert.Null(await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 1)));
+        await PassAsync<PostClock>(TimeSpan.FromDays(2));
+
+        Assert.Equal([""], await hub.Database.Query<string>($"select distinct request from secret_box_voter where box = {box}"));
+    }
+
+    [Fact]
     public async Task A_vote_on_a_post_whose_ballots_cannot_be_read_is_held_again()
     {
         await OpenPostVoteAsync(members: 5, 0);

@@ -49,7 +49,7 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
 
         if (box.ClosedAt is not null)
         {
-            return Rulebook.BoxClosed;
+            return await boxes.Mark(Id, $"#{request}") is null ? Rulebook.BoxClosed : null;
         }
 
         if (await Tally(box) is not { } tally)
@@ -80,6 +80,9 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
             : null;
         return await commands.Run(new Changes()
             .Must($"update secret_box set closed_at = {clock.Now()}, result = {result} where id = {Id} and ballots = {box.Ballots} and closed_at is null")
+            // Beside a result, a list of who voted gives a lone ballot away. Only the random ids stay, to answer retries.
+            .May($"insert into secret_box_voter (box, member) select distinct box, '#' || request from secret_box_voter where box = {Id} and request <> '' order by 2")
+            .May($"update secret_box_voter set request = '' where box = {Id}")
             .Write(new SealedTally(Id, Seal, null)));
     }
 

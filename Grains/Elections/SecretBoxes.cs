@@ -21,7 +21,7 @@ public sealed record SecretBox(string Id, int Questions, int Options, int Voters
 /// <summary>The reader's own part in a ballot.</summary>
 public enum OwnBallot { None, Due, Cast }
 
-/// <summary>Opens and reads ballot boxes, and forgets who voted a day after they close.</summary>
+/// <summary>Opens and reads ballot boxes, and deletes their marks a day after they close.</summary>
 public sealed class SecretBoxes(CommandRunner commands, HubDatabase database) : IFeature, IDueSource
 {
     /// <summary>With fewer voters, a result says too much about each of them.</summary>
@@ -55,6 +55,6 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database) : 
         }
     }
 
-    /// <summary>The id of the request that carried the member's ballot. Empty before that, and null if the member is not a voter.</summary>
+    /// <summary>The id of the request that carried the member's ballot. Empty before that and after the count, and null if the member is not a voter.</summary>
     internal Task<string?> Mark(string id, string member) => database.First<string>($"select request from secret_box_voter where box = {id} and member = {member}");
 }

@@ -44,7 +44,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             where c.member = @Member order by e.at
             """),
         new("secretBallots", "岗位选举和测评的投票标记", ["secret_box_voter"], """
-            select box, case when request = '' then 0 else 1 end as voted from secret_box_voter where member = @Member order by box
+            select box, case when request = '' then 0 else 1 end as voted from secret_box_voter
+            where member = @Member and (request <> '' or box in (select id from secret_box where closed_at is null)) order by box
             """),
         new("grades", "民主评议", ["evaluation_grade"], """
             select g.year, g.grade, g.reason, g.dispute, g.disputed_at, g.answered_at from evaluation_grade g join evaluation e on e.id = g.evaluation
