@@ -16,9 +16,9 @@ const { t, say, dayClock } = useFormat()
         {{ say(entry) }}
         <span v-if="entry.reversal" class="tag ochre">{{ t('points.reversal') }}</span>
       </p>
+      <p v-if="entry.kind" class="small quiet">{{ t(`terms.type.${entry.kind}`) }}</p>
       <p class="small quiet">
         {{ dayClock(entry.at) }}
-        <template v-if="entry.kind"> · {{ t(`terms.type.${entry.kind}`) }}</template>
         <template v-if="entry.points === 0"> · {{ t('points.capped') }}</template>
       </p>
       <RouterLink v-if="place" class="link small" :to="talkPath(place)">{{
