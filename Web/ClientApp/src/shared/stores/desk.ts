@@ -13,7 +13,6 @@ const KINDS = [
   'card',
   'census',
   'correction',
-  'moderation',
   'plan',
   'declarations',
   'development',
