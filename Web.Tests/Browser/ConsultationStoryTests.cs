@@ -70,8 +70,8 @@ public sealed class ConsultationStoryTests(DemoHub hub)
     private static async Task Answer(Visitor secretary, Visitor member)
     {
         await Expect(secretary.At("desk-waiting").First).ToContainTextAsync(Subject);
-        // Only what is late is counted beside the desk.
-        await Expect(secretary.At("nav-desk-count")).ToHaveCountAsync(0);
+        // Only what is late is counted beside the desk: the demo's overdue conversion, and not this question.
+        await Expect(secretary.At("nav-desk-count")).ToHaveTextAsync(new System.Text.RegularExpressions.Regex(@"^\D*1\D*$"));
         await secretary.ShootAsync("desk");
         await secretary.CheckAccessAsync("desk");
         await secretary.At("consultation-row").First.ClickAsync();
