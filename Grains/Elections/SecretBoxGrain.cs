@@ -49,7 +49,7 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
 
         if (box.ClosedAt is not null)
         {
-            return await boxes.Mark(Id, $"#{request}") is null ? Rulebook.BoxClosed : null;
+            return await boxes.HasTaken(Id, member, request) ? null : Rulebook.BoxClosed;
         }
 
         if (await Tally(box) is not { } tally)

@@ -55,6 +55,10 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database) : 
         }
     }
 
+    /// <summary>Recognises a retry. After the count, a request's id has a row of its own that names no member.</summary>
+    internal async Task<bool> HasTaken(string id, string member, string? request) =>
+        request is { Length: > 0 } && (await Mark(id, member) == request || await Mark(id, $"#{request}") is not null);
+
     /// <summary>The id of the request that carried the member's ballot. Empty before that and after the count, and null if the member is not a voter.</summary>
     internal Task<string?> Mark(string id, string member) => database.First<string>($"select request from secret_box_voter where box = {id} and member = {member}");
 }

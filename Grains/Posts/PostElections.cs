@@ -95,8 +95,7 @@ public sealed class PostElections(
 
         if (asked.Round != election.Round || AskStage(election, PostStage.Voting, clock.Now()) is not null)
         {
-            var isRetry = asked.RequestId is { Length: > 0 } && await boxes.Mark(election.BoxOf(asked.Round), by.Member) == asked.RequestId;
-            return isRetry ? null : Rulebook.BoxClosed;
+            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId) ? null : Rulebook.BoxClosed;
         }
 
         var refusal = asked.Choice < 0 ? Rulebook.Invalid : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by.Member, asked.RequestId, [asked.Choice]);
