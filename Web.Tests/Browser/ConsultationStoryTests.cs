@@ -71,7 +71,7 @@ public sealed class ConsultationStoryTests(DemoHub hub)
     {
         await Expect(secretary.At("desk-waiting").First).ToContainTextAsync(Subject);
         // Only what is late is counted beside the desk: the demo's overdue conversion, and not this question.
-        await Expect(secretary.At("nav-desk-count")).ToHaveTextAsync(new System.Text.RegularExpressions.Regex(@"^\D*1\D*$"));
+        await Expect(secretary.At("nav-desk-count").Locator("[aria-hidden]")).ToHaveTextAsync("1");
         await secretary.ShootAsync("desk");
         await secretary.CheckAccessAsync("desk");
         await secretary.At("consultation-row").First.ClickAsync();
