@@ -1,8 +1,10 @@
 using Grains.Filings;
 using Grains.Settings;
 using Grains.Time;
+using Grains.Transfers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 
 namespace Grains;
 
@@ -14,6 +16,11 @@ public static class GrainsServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddFeatures(typeof(GrainsServices).Assembly);
         services.TryAddSingleton<HubCalendar>();
+        services.TryAddSingleton(static provider =>
+        {
+            var days = provider.GetRequiredService<IOptions<TransferOptions>>().Value;
+            return new WorkingDays(provider.GetRequiredService<HubCalendar>(), days.Holidays, days.WorkedWeekends);
+        });
         services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, Study.ReadingStorage>(Study.ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();
         services.AddSections(typeof(GrainsServices).Assembly);

@@ -13,8 +13,6 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Time;
 using Grains.Training;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 using Storage.Queries;
 
@@ -95,7 +93,7 @@ public sealed record Correction(
 /// </summary>
 public sealed class CorrectionService(
     CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, MonthLines months, Hours hours, HubCalendar calendar,
-    IOptions<TransferOptions> holidays) : IFeature, IDueSource, IDesk
+    WorkingDays workingDays) : IFeature, IDueSource, IDesk
 {
     private const int ReasonMost = 500;
     private const string Notice = "correction";
@@ -108,7 +106,6 @@ public sealed class CorrectionService(
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<Outcome> File(string member, FileCorrection asked) =>
@@ -174,7 +171,7 @@ public sealed class CorrectionService(
                 before = last.State == CorrectionState.Open || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was) ? [last] : [];
             }
 
-            var due = _days.EndOf(now, FigureDays);
+            var due = workingDays.EndOf(now, FigureDays);
             if (before is [{ State: CorrectionState.Open, Level: 0 } late] && late.DueAt <= now.ToUnixTimeMilliseconds())
             {
                 return Change(CorrectionActions.File, late.Id, member, late.Node, $"{late.Id} {asked.Field}")

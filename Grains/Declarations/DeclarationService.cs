@@ -71,7 +71,7 @@ public sealed record DeclarationStatus(DeclarationState State, long At, string D
 /// that uses it: where that fails there is a gap among the numbers, never a second holder.
 /// </summary>
 public sealed class DeclarationService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, NumberMint numbers, HubCalendar calendar, IOptions<TransferOptions> steps, TimeProvider clock)
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, NumberMint numbers, HubCalendar calendar, IOptions<TransferOptions> steps, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDesk
 {
     /// <summary>Declarations without a session that may wait at one desk: a flood fills no more than this.</summary>
@@ -80,7 +80,6 @@ public sealed class DeclarationService(
     private const int AnswerCodePoints = 500;
     /// <summary>Under which numbers are issued where neither the branch nor the person names a county: no region of its own.</summary>
     private const string RegionUnknown = "999999";
-    private readonly WorkingDays _days = new(calendar, steps.Value.Holidays, steps.Value.WorkedWeekends);
 
     /// <param name="id">Comes of the receipt that the person holds, so that a lost answer can be asked for again.</param>
     /// <param name="by">Null for a new person.</param>
@@ -185,7 +184,7 @@ public sealed class DeclarationService(
             select id, case when member is null then 0 else 1 end as member, name, category, substr(joined, 1, 7) as joined, region, place, employer, phone, note, at
             from declaration where state = 'Waiting' and node in ({nodes}) order by at, id limit {LinesMost}
             """, cancellation))
-            .Select(line => line with { Due = _days.EndOf(line.At.Moment(), steps.Value.StepDays).ToUnixTimeMilliseconds() }),
+            .Select(line => line with { Due = workingDays.EndOf(line.At.Moment(), steps.Value.StepDays).ToUnixTimeMilliseconds() }),
     ];
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>

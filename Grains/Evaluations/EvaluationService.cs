@@ -9,8 +9,6 @@ using Grains.Offices;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Time;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 
 namespace Grains.Evaluations;
@@ -32,10 +30,8 @@ public sealed record SetGrade(string? RequestId, string? Member, Grade? Grade, s
 /// <summary>The steps of the yearly evaluation. The audit never holds a grade.</summary>
 public sealed class EvaluationService(
     CommandRunner commands, HubDatabase database, EvaluationQueries queries, Constituencies constituencies, SecretBoxes boxes, IGrainFactory factory,
-    OfficeService offices, HubCalendar calendar, IOptions<TransferOptions> holidays) : IFeature, IDueSource, INodeEnds
+    OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource, INodeEnds
 {
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
-
     public Task<Outcome> Start(Actor by, string node, StartEvaluation asked) => commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
         await constituencies.Find(by, node) switch
         {
@@ -119,7 +115,7 @@ public sealed class EvaluationService(
     public Task<Refusal?> Release(Actor by, string id, Proceed asked) => Lead(by, id, asked.RequestId, EvaluationActions.Release, EvaluationStage.Grading, (file, now) =>
         Task.FromResult(file.Lines.Any(static it => it.Grade is null)
             ? Rulebook.EvaluationUngraded
-            : Save(file.Evaluation with { Stage = EvaluationStage.Review, ReviewEndsAt = _days.EndOf(now, EvaluationRules.DisputeDays) })
+            : Save(file.Evaluation with { Stage = EvaluationStage.Review, ReviewEndsAt = workingDays.EndOf(now, EvaluationRules.DisputeDays) })
                 .Then(ElectionNotices.Send(ElectionNews.Graded, id, file.Evaluation.Node, file.Lines.Select(static it => it.Member), now))));
 
     public Task<Refusal?> Dispute(Actor by, string id, GiveReason asked) => commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>

@@ -9,7 +9,6 @@ using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Members;
 using Grains.Time;
-using Grains.Transfers;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -22,7 +21,7 @@ namespace Grains.Inbox;
 /// that who may have got a message on one channel gets it again there, and on another only after <see cref="TriesMost"/>.
 /// </summary>
 public sealed partial class Dispatcher(
-    HubDatabase database, IEnumerable<IChannel> channels, Sms sms, ChannelHealth health, MessagePolicies policies, IOptions<InboxOptions> hub, HubCalendar calendar, IOptions<TransferOptions> holidays, TimeProvider clock,
+    HubDatabase database, IEnumerable<IChannel> channels, Sms sms, ChannelHealth health, MessagePolicies policies, IOptions<InboxOptions> hub, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock,
     RestoreHold hold, ILogger<Dispatcher> log) : IFeature, IDueSource
 {
     private const int Page = 2_000;
@@ -33,7 +32,6 @@ public sealed partial class Dispatcher(
     private const int TriesMost = 2;
     /// <summary>After this time, a message that has not been sent is due again.</summary>
     private static readonly TimeSpan SetAside = TimeSpan.FromMinutes(1);
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
     private readonly Dictionary<Way, (IChannel Channel, SemaphoreSlim Free)> _channels =
         channels.ToDictionary(static channel => channel.Way, static channel => (channel, new SemaphoreSlim(Beside)));
     /// <summary>What may still be sent is counted, and noted as sent, by one at a time.</summary>
@@ -65,7 +63,7 @@ public sealed partial class Dispatcher(
                 // Where no SMS can follow, the others go on trying.
                 var texting = due.Any(static line => line.Ticked) && sms.IsOn && !await hold.IsOn() && await sms.Left() > 0;
                 var moves = due.Select(line => line with { Ticked = line.Ticked && texting, Founded = policy.Founded, Named = policy.Topic })
-                    .ToLookup(line => Escalation.Decide(line.Unread(online), line.Quiet, _days, now));
+                    .ToLookup(line => Escalation.Decide(line.Unread(online), line.Quiet, workingDays, now));
                 foreach (var waiting in moves.Where(static move => move.Key.Step == Step.Wait))
                 {
                     await Next(waiting, waiting.Key.At);
@@ -350,10 +348,10 @@ public sealed partial class Dispatcher(
             DuesDesk.Place => DuesDesk.Path,
             _ => "/me/notices",
         };
-        return new Card($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), _days)) { About = isNamed ? lines[0].About : null };
+        return new Card($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), workingDays)) { About = isNamed ? lines[0].About : null };
     }
 
-    private string TimeOf(DueLine line) => calendar.TimeOf(Escalation.EventAt(line.Urgency, line.At, _days));
+    private string TimeOf(DueLine line) => calendar.TimeOf(Escalation.EventAt(line.Urgency, line.At, workingDays));
 
     private async Task Attempt(IReadOnlyCollection<Letter> letters, Way way, DateTimeOffset now)
     {

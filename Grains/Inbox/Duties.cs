@@ -2,8 +2,6 @@ using Grains.Clock;
 using Grains.Desks;
 using Grains.Organisation;
 using Grains.Time;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 
 namespace Grains.Inbox;
@@ -13,7 +11,7 @@ namespace Grains.Inbox;
 /// half past eight. Officers are checked in batches during the hour before; after a crash the check starts over.
 /// </summary>
 public sealed class Duties(
-    HubDatabase database, IOrganisationStore organisation, IEnumerable<IDesk> features, HubCalendar calendar, IOptions<TransferOptions> holidays, TimeProvider clock)
+    HubDatabase database, IOrganisationStore organisation, IEnumerable<IDesk> features, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDueSource
 {
     internal const string Place = "desk";
@@ -21,7 +19,6 @@ public sealed class Duties(
     internal static readonly TimeOnly Begins = new(7, 30);
     private static readonly TimeOnly Ends = new(8, 30);
     private const int Some = 100;
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
     private (DateOnly Day, string Member) _last;
     private Task _asking = Task.CompletedTask;
 
@@ -41,7 +38,7 @@ public sealed class Duties(
         var now = clock.Now();
         var day = calendar.DateOf(now);
         var begins = calendar.At(day, Begins);
-        if (now < begins || now >= calendar.At(day, Ends) || !_days.IsWorking(day))
+        if (now < begins || now >= calendar.At(day, Ends) || !workingDays.IsWorking(day))
         {
             return false;
         }

@@ -4,22 +4,19 @@ using Grains.Gatherings;
 using Grains.Offices;
 using Grains.Rules;
 using Grains.Time;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 
 namespace Grains.Minutes;
 
 /// <summary>An appeal that nobody has decided within three working days goes to the level above.</summary>
-public sealed class LateAppeals(HubDatabase database, OfficeService offices, HubCalendar calendar, IOptions<TransferOptions> holidays) : IFeature, IDueSource
+public sealed class LateAppeals(HubDatabase database, OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource
 {
     private const int Days = 3;
 
     private static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
 
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
 
-    public DateTimeOffset DueAt(DateTimeOffset appealed) => _days.EndOf(appealed, Days);
+    public DateTimeOffset DueAt(DateTimeOffset appealed) => workingDays.EndOf(appealed, Days);
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -4,8 +4,6 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 using Storage.Queries;
 
@@ -79,7 +77,7 @@ internal sealed record Reading(IReadOnlyList<string> Nodes, IReadOnlySet<string>
 
 /// <summary>What members read, and what they have chosen, opened and sent in.</summary>
 public sealed class Readership(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Shelves shelves, HubCalendar calendar, IOptions<TransferOptions> holidays, TimeProvider clock) : IFeature
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Shelves shelves, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock) : IFeature
 {
     private const int NodesMost = 100;
     private const int RecentWeeks = 4;
@@ -89,7 +87,6 @@ public sealed class Readership(
     /// <summary>How long what somebody wrote is looked at for answers, and how long an answer is new.</summary>
     private static readonly TimeSpan Answerable = TimeSpan.FromDays(30);
     private static readonly TimeSpan Fresh = TimeSpan.FromDays(3);
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
 
     /// <param name="monday">Null: this week, with what is for today.</param>
     public async Task<StudyWeek> Week(Actor by, DateOnly? monday, CancellationToken cancellation = default)
@@ -192,7 +189,7 @@ public sealed class Readership(
             : new Changes().Audit(StudyActions.Article, asked.Id!, node.Id).TellPage(node.Id, StudyService.Notice, asked.Id!).Must($"""
                 insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
                 values ({asked.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body}, {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},
-                    {_days.EndOf(now, StudyRules.AnswerDays)})
+                    {workingDays.EndOf(now, StudyRules.AnswerDays)})
                 """);
     });
 

@@ -7,8 +7,6 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Text;
 using Grains.Time;
-using Grains.Transfers;
-using Microsoft.Extensions.Options;
 using Storage;
 using Storage.Queries;
 
@@ -16,7 +14,7 @@ namespace Grains.Suggestions;
 
 /// <summary>Suggestions made from chat messages. Each has an owner, who sees that one text and answers within 15 working days.</summary>
 public sealed class SuggestionService(
-    CommandRunner commands, HubDatabase database, ChatQueries chats, LogQueries messages, HubCalendar calendar, IOptions<TransferOptions> holidays, TimeProvider clock)
+    CommandRunner commands, HubDatabase database, ChatQueries chats, LogQueries messages, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDesk, INodeEnds
 {
     private const string Notice = "suggestion";
@@ -26,7 +24,6 @@ public sealed class SuggestionService(
     private const int SimilarMost = 3;
     private const double Similarity = 0.3;
     private static readonly string[] Roles = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
-    private readonly WorkingDays _days = new(calendar, holidays.Value.Holidays, holidays.Value.WorkedWeekends);
 
     /// <summary>Null unless the message is the member's own, is not hidden, and they are still in the chat.</summary>
     public async Task<SuggestionDraft?> Draft(Actor by, string chat, long seq, CancellationToken cancellation = default)
@@ -54,7 +51,7 @@ public sealed class SuggestionService(
             : new Changes().Tell(owner.Member, Notice, id).Tell(by.Member, Notice, id).May(new Word(owner.Member, Urgency.Soon, now).Line).Must($"""
                 insert into suggestion (id, chat, seq, member, text, at, owner, node, state, due_at)
                 select {id}, {chat}, {asked.Seq}, {by.Member}, {(draft.Text.Length > 0 ? draft.Text : summary)}, {now}, {owner.Member}, {owner.Node}, {SuggestionState.Open},
-                    {_days.EndOf(now, AnswerDays)}
+                    {workingDays.EndOf(now, AnswerDays)}
                 where ({open}) < {OpenMost}
                 """);
     });

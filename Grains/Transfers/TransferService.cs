@@ -17,12 +17,11 @@ namespace Grains.Transfers;
 /// </summary>
 public sealed class TransferService(
     CommandRunner commands, TransferQueries queries, IOrganisationStore organisation, OfficeService offices, FilingPost post,
-    IOptions<TransferOptions> options, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+    IOptions<TransferOptions> options, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
 {
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenAtOnce = 200;
     private const int AlarmsAtOnce = 4;
-    private readonly WorkingDays _days = new(calendar, options.Value.Holidays, options.Value.WorkedWeekends);
     private readonly ConcurrentDictionary<string, bool> _woken = [];
 
     /// <summary>Opens a member's own case. Idempotent by id and by request.</summary>
@@ -193,7 +192,7 @@ public sealed class TransferService(
         var (source, target) = (await queries.Line(it.Source), await queries.Line(it.Target));
         var officers = await offices.Keepers([.. source.Concat(target).Select(static n => n.Id).Distinct()], now, default);
         return new TransferRules(
-            it, new TransferMap(source, target, officers), await queries.Papers(it.Id), await queries.Standings(it.Id), options.Value, _days, calendar, now);
+            it, new TransferMap(source, target, officers), await queries.Papers(it.Id), await queries.Standings(it.Id), options.Value, workingDays, calendar, now);
     }
 
     internal static bool TakesIn(IReadOnlyList<NodeRow> line, string? target) =>
