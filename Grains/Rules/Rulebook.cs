@@ -699,6 +699,16 @@ public static class Rulebook
     public static readonly Refusal SearchShort = new("search.short", "每个词至少两个字。", "Each word needs at least two characters.", 400);
     public static readonly Refusal SearchLong = new("search.long", "要找的内容最多 100 个字。", "Search for at most 100 characters.", 400);
 
+    // Duties, and members who were not seen
+
+    // Coverage, pocket members and instructors
+
+    // Reports, bulletins and results
+
+    // Assessment, task books and goals
+
+    // Enterprise contacts
+
     /// <summary>All rules, ordered by id. The last field, because the others have to be there first.</summary>
     public static readonly IReadOnlyList<Refusal> All =
     [
