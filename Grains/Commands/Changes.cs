@@ -1,4 +1,5 @@
 using Grains.Branches;
+using Grains.Desks;
 using Grains.Gateways;
 using Grains.Rules;
 using Storage;
@@ -68,6 +69,13 @@ public sealed class Changes
     public Changes TellPage(string node, string kind, string id)
     {
         _notices.Add(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
+        return this;
+    }
+
+    /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
+    public Changes TellDesk(string node)
+    {
+        _notices.Add(grains => grains.GetGrain<IDeskGrain>(0).Changed(node).Ignore());
         return this;
     }
 

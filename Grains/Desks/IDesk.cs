@@ -35,9 +35,20 @@ public enum MatterKind
 /// <param name="Title">What it is about; null where looking at it is put on record.</param>
 /// <param name="Since">Since when it waits; null for what only has a date.</param>
 /// <param name="Due">Until when it is to be done; null where nothing says.</param>
-public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due);
+public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due)
+{
+    /// <summary>It is somebody else's to do, so it is never ochre for this reader and never counts for the badge.</summary>
+    public bool Theirs { get; init; }
+
+    /// <summary>Chooses among the kind's words: the client looks for <c>org.KIND.VARIANT.one</c> before <c>org.KIND.one</c>, and so for <c>act</c> and <c>line</c>.</summary>
+    public string? Variant { get; init; }
+
+    /// <summary>The client's path that the line's one button opens, where the id alone does not say it.</summary>
+    public string? To { get; init; }
+}
 
 /// <summary>A feature in which matters wait for officers. The desk asks every feature that offers this; there is no list to keep.</summary>
+/// <remarks>A command after which a matter is new or finished says so by <see cref="Changes.TellDesk"/>.</remarks>
 public interface IDesk
 {
     /// <summary>What the officer may act on now: the same that the feature's own page lists for them, and no more than that.</summary>

@@ -123,6 +123,19 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("companyAccount", "关联的公司账号", ["oidc_identity"], """
             select address from oidc_identity where member = @Member
             """),
+        new("work", "岗位和骨干（本人填写）", ["work_statement"], """
+            select family, key_since, key_before_joining, at from work_statement where member = @Member
+            """),
+        new("results", "成果", ["result", "result_person"], """
+            select title, day, link, state, reason, at from result
+            where id in (select id from result where entered_by = @Member union select result from result_person where member = @Member) order by at
+            """),
+        new("bulletinNames", "党务公开中的署名", ["bulletin_name"], """
+            select b.title, x.agreed, x.at from bulletin_name x join bulletin b on b.id = x.bulletin where x.member = @Member order by x.at
+            """),
+        new("putOff", "工作台暂缓的事项", ["desk_put_off"], """
+            select kind, until from desk_put_off where member = @Member order by until
+            """),
         new("leaver", "离职记录", ["leaver"], """
             select left_at, kept_at from leaver where member = @Member
             """),

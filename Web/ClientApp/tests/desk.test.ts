@@ -9,7 +9,16 @@ const DAY = 86_400_000
 const row = (matter: Partial<MatterView>) =>
   mount(Matter, {
     props: {
-      matter: { kind: 'transfer', count: 1, late: 0, id: 't-1', title: '傅梓超', ...matter },
+      matter: {
+        kind: 'transfer',
+        node: 'b-1',
+        theirs: false,
+        count: 1,
+        late: 0,
+        id: 't-1',
+        title: '傅梓超',
+        ...matter,
+      },
       first: true,
     },
     global: { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } },

@@ -42,8 +42,8 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
 }
 
 /** Where the next step is taken. */
-export const pathOf = ({ kind, count, id }: MatterView): string =>
-  (count > 1 ? LISTS[kind] : undefined) ?? PAGES[kind]?.(id) ?? LISTS[kind] ?? '/org'
+export const pathOf = ({ kind, count, id, to }: MatterView): string =>
+  (count > 1 ? LISTS[kind] : undefined) ?? to ?? PAGES[kind]?.(id) ?? LISTS[kind] ?? '/org'
 
 /** The hub reads at most a page of each kind. */
 export const atLeast = (count: number): string => (count > 99 ? '99+' : `${count}`)

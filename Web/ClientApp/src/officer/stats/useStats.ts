@@ -77,6 +77,4 @@ export function useStats(node: () => string, line: () => Line) {
   return { counts, coverage, growth, targets, units, definitions, refusal, load }
 }
 
-/** 94.3 %, from tenths of a percent. */
-export const percent = (tenths: number | undefined) =>
-  tenths === undefined ? '—' : `${Math.floor(tenths / 10)}.${tenths % 10}%`
+export { percent } from '@/shared/format/percent'

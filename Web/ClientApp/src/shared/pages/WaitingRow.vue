@@ -16,6 +16,8 @@ const props = defineProps<{
   what: string
   /** The limit in words, such as 24 小时内要答复. */
   limit?: string
+  /** It is somebody else's to do, so it never turns ochre. */
+  theirs?: boolean
 }>()
 const { t, locale } = useFormat()
 const now = useNow()
@@ -40,7 +42,7 @@ const rest = computed(() => {
 </script>
 
 <template>
-  <li class="waiting" :class="{ late }" data-testid="waiting-row">
+  <li class="waiting" :class="{ late: late && !theirs }" data-testid="waiting-row">
     <p class="age">
       <span class="tiny">{{ label }}</span>
       <b>{{ age[0] }}</b> <span class="small">{{ age[1] }}</span>

@@ -15,6 +15,7 @@ const KINDS = [
   'correction',
   'plan',
   'declarations',
+  'desk',
   'development',
   'lesson',
   'election',
