@@ -508,6 +508,7 @@ public static class Rulebook
     public static readonly Refusal LetterExpired = new("letter.expired", "介绍信已过有效期，请原单位重新开具。", "The letter has expired. The old organisation has to issue a new one.");
     public static readonly Refusal LetterUsed = new("letter.used", "这份介绍信已由另一个党委登记。", "Another committee has already taken this letter.");
     public static readonly Refusal LetterRegistered = new("letter.registered", "这名党员的组织关系已经在本系统在册。", "This member is already registered here.");
+    public static readonly Refusal LetterOut = new("letter.out", "介绍信已经开出，不能自行撤回。请联系开具介绍信的党委。", "The letter has been issued, so you can't withdraw the transfer yourself. Ask the committee that issued it.");
     public static readonly Refusal LetterCommittee = new("letter.committee", "介绍信由接收支部的上级党委登记。", "The letter is taken by the committee above the branch.", 403);
     public static readonly Refusal TransferUnit = new("transfer.unit", "整体转接的单位应有 1 到 2000 名党员，且名单没有变化。", "A whole unit can have 1 to 2,000 members, and its roster must not have changed.");
     public static readonly Refusal TransferPocket = new("transfer.pocket", "只有组织关系不在册、或介绍信还没有交到的党员需要联系。", "Only members who are not registered or have not presented their letter can be contacted here.");

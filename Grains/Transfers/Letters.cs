@@ -108,6 +108,8 @@ public sealed class Letters(
         return new(message switch
         {
             { Letter: { } letter } => await commands.Run(by.Member, asked.RequestId, $"{id}/arrive", now => Arrive(by, id, from, message.Case, letter, asked.Target, now)),
+            { Receipt.Accepted: true } when await queries.Find(id) is { State: > TransferState.Filed } =>
+                await commands.Run(by.Member, asked.RequestId, $"{id}/late", now => Overrule(by, id, now)),
             { Receipt.Accepted: true } => await transfers.Do(by, id, new AdvanceTransfer(asked.RequestId, TransferState.InTransit, null, null)),
             _ => await transfers.Do(by, id, new ReturnTransfer(asked.RequestId, message.Receipt!.Why ?? $"{from.Name}未接收")),
         }, id);
@@ -121,9 +123,19 @@ public sealed class Letters(
 
     private Task<(string Partner, string Theirs)?> Addressed(string id) => database.First<(string, string)?>($"select partner, theirs from signed_letter where transfer = {id}");
 
+    private async Task<Changes> Overrule(Actor by, string id, DateTimeOffset now) =>
+        await queries.Find(id) is not { State: > TransferState.Filed } it ? new Changes()
+        : await queries.RunningOf(it.Member!) is not null ? Rulebook.TransferRunning
+        // Whoever has left or arrived since then is not sent away by an old receipt.
+        : await database.First<string>($"select id from transfer where member = {it.Member} and kind <> {TransferKind.Inside} and accepted_at >= {it.OpenedAt}") is not null ? Rulebook.TransferClosed
+        : (await transfers.Rules(it, now)).AcceptLate(by);
+
     private async Task<TransferLetter> LetterOf(Transfer it)
     {
-        var (number, category, joined) = await database.First<(string, Category, string?)>($"select number, category, joined_on from member where id = {it.Member}");
+        var (number, category, joined) = await database.First<(string, Category, string?)>($"""
+            select coalesce((select min(l.number) from transfer t join signed_letter l on l.transfer = t.id where t.member = m.id), m.number), m.category, m.joined_on
+            from member m where m.id = {it.Member}
+            """);
         return new TransferLetter(
             it.MemberName, number, category, joined is null ? null : DateOnly.Parse(joined, CultureInfo.InvariantCulture), it.SourceName, it.TargetName, it.Reason,
             it.LetterNumber!, calendar.DateOf(it.LetterUntil!.Value));
@@ -159,8 +171,11 @@ public sealed class Letters(
         }
 
         var (target, name) = (await queries.Line(branch), PlainText.Clean(letter.Name));
-        var known = await database.First<(string Id, string Name, Relation Relation)?>($"select id, name, relation from member where number = {letter.Member}");
-        var same = known?.Name == name ? known : null;
+        var known = await database.Query<(string Id, string Name, Relation Relation)?>($"""
+            select id, name, relation from member where number = {letter.Member}
+            union select m.id, m.name, m.relation from signed_letter l join transfer t on t.id = l.transfer join member m on m.id = t.member where l.number = {letter.Member}
+            """);
+        var same = known.FirstOrDefault(one => one?.Name == name);
         var refusal = letter.Until < calendar.DateOf(clock.Now()) ? Rulebook.LetterExpired
             : !TransferService.TakesIn(target, branch) ? Rulebook.TransferTarget
             : !TransferRights.SendsUnits(by, target) ? Rulebook.LetterCommittee
@@ -180,9 +195,9 @@ public sealed class Letters(
             TargetName = target[0].Name, TargetOffice = TransferService.OfficeOf(target), Reason = letter.Reason, OpenedAt = now, Count = 1,
             LetterNumber = PlainText.Clean(letter.Number), LetterUntil = calendar.At(letter.Until, TimeOnly.MinValue),
         };
-        return (same is null ? await Newcomer(by, it, letter, isNumberFree: known is null, now) : new Changes())
+        return (same is null ? await Newcomer(by, it, letter, isNumberFree: known.Count == 0, now) : new Changes())
             .Then((await transfers.Rules(it, now)).Open(by, [member], TransferState.Submitted, TransferState.InTransit, TransferState.TargetCommitteeReceived))
-            .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {from.Id}, {theirs})");
+            .Must($"insert into signed_letter (transfer, partner, theirs, number) values ({id}, {from.Id}, {theirs}, {letter.Member})");
     }
 
     /// <summary>Until a branch accepts them they stand outside the tree, where nobody counts them.</summary>

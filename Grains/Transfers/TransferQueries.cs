@@ -136,6 +136,9 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
         from transfer_member t join member m on m.id = t.member where t.transfer = {id} order by m.id
         """);
 
+    /// <summary>Whether the case has a signed letter, which another installation may have taken.</summary>
+    internal async Task<bool> HasLeft(string id) => await database.First<string>($"select partner from signed_letter where transfer = {id} and theirs = ''") is not null;
+
     internal Task<IReadOnlyList<Filing>> Filings(string id) => database.Query<Filing>(
         $"""select id, sent_to as "to", addressee, body, next_at, attempts, receipt from filing where matter = {id} order by id""");
 

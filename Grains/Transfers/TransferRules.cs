@@ -75,6 +75,12 @@ internal sealed class TransferRules(
         return Save(next, null, ("escalated", it.State, above?.Name ?? it.DeskName ?? "", ""));
     }
 
+    /// <summary>The case was given up here, but its letter has been accepted elsewhere. Nobody is registered twice, so the member leaves.</summary>
+    public Changes AcceptLate(Actor by) =>
+        by.Member == it.Member ? Rulebook.TransferSelf
+        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id) ? Rulebook.TransferHands
+        : new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}").Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
+
     /// <summary>Both addressees have receipted.</summary>
     public Changes File() => Save(it with { State = TransferState.Filed, Since = now, ClosedAt = now }, null, ("filed", TransferState.Filed, "", ""));
 

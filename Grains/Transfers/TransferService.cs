@@ -136,7 +136,9 @@ public sealed class TransferService(
     });
 
     public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) => commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
-        await queries.Find(id) is { } it ? (await Rules(it, now)).Decide(by, asked) : Rulebook.NotFound);
+        await queries.Find(id) is not { } it ? Rulebook.NotFound
+        : asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
+        : (await Rules(it, now)).Decide(by, asked));
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

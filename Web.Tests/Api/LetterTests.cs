@@ -52,7 +52,7 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
         var moves = await Source.AddMemberAsync();
         var (id, letter) = await IssueAsync(moves);
         var arrival = Case(await TakeAsync(Target, Tenant.OfficerAbove, letter));
-        (await PostAsync(Target, Tenant.Officer, $"/api/transfers/{arrival}/return", new { requestId = Moves.Request(), why = "档案未到" })).Expect(HttpStatusCode.OK);
+        await ReturnAsync(Target, Tenant.Officer, arrival);
 
         Case(await TakeAsync(Source, Tenant.OfficerAbove, (await LinkAsync(Target, Tenant.Officer, arrival))!));
 
@@ -61,7 +61,7 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
     }
 
     [Fact]
-    public async Task A_number_that_is_somebody_elses_at_the_target_is_replaced()
+    public async Task A_number_that_is_somebody_elses_at_the_target_is_replaced_and_a_second_letter_finds_the_same_member()
     {
         var (moves, there) = (await Source.AddMemberAsync(), await Target.AddMemberAsync());
         var (id, _) = await IssueAsync(moves);
@@ -73,6 +73,44 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
 
         var (member, number) = await Database(Target).First<(string, string)>($"select m.id, m.number from transfer t join member m on m.id = t.member where t.id = {arrival}");
         Assert.True(member != there.Id && number != shared);
+
+        await AdvanceAsync(Target, Tenant.Officer, arrival, "targetCommitteeReceived");
+        await ReturnAsync(Source, Tenant.OfficerAbove, id);
+        await Database(Source).Execute($"update member set number = {moves.Number} where id = {moves.Id}");
+        var (again, _) = await IssueAsync(moves);
+        await Database(Source).Execute($"update member set number = {shared} where id = {moves.Id}");
+        (await TakeAsync(Target, Tenant.OfficerAbove, (await LinkAsync(Source, Tenant.OfficerAbove, again))!)).Expect(HttpStatusCode.Conflict, "letter.registered");
+    }
+
+    [Fact]
+    public async Task A_member_who_got_another_number_on_arrival_leaves_under_the_first_one()
+    {
+        var moves = await Source.AddMemberAsync();
+        var (earlier, _) = await IssueAsync(moves);
+        await ReturnAsync(Source, Tenant.OfficerAbove, earlier);
+        var first = Grains.Rules.RegistrationNumber.Mint(310_101, 2001, 1, 8);
+        await Database(Source).Execute($"update signed_letter set theirs = 't-theirs', number = {first} where transfer = {earlier}");
+
+        var (_, letter) = await IssueAsync(moves);
+
+        Assert.Equal(first, JsonElement.Parse(Body(letter)).GetProperty("letter").GetProperty("member").GetString());
+    }
+
+    [Fact]
+    public async Task A_letter_that_has_left_is_not_withdrawn_and_its_acceptance_counts_even_after_the_case_was_returned()
+    {
+        var moves = await Source.AddMemberAsync();
+        var (id, letter) = await IssueAsync(moves);
+        var arrival = Case(await TakeAsync(Target, Tenant.OfficerAbove, letter));
+        await AdvanceAsync(Target, Tenant.Officer, arrival, "targetCommitteeReceived");
+        var receipt = (await LinkAsync(Target, Tenant.Officer, arrival))!;
+
+        (await PostAsync(Source, moves, $"/api/transfers/{id}/withdraw", new { requestId = Moves.Request() })).Expect(HttpStatusCode.Conflict, "letter.out");
+        await ReturnAsync(Source, Tenant.OfficerAbove, id);
+        (await TakeAsync(Source, Tenant.Officer, receipt)).Expect(HttpStatusCode.Forbidden, "transfer.hands");
+        Assert.Equal((id, id), (Case(await TakeAsync(Source, Tenant.OfficerAbove, receipt)), Case(await TakeAsync(Source, Tenant.OfficerAbove, receipt))));
+
+        Assert.Equal(($"{Tenant.Branch} Registered", "x-outside Unknown"), (await StandingAsync(Target, moves.Number), await StandingAsync(Source, moves.Number)));
     }
 
     [Fact]
@@ -110,6 +148,9 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
 
     private static async Task AdvanceAsync(HubServer hub, Person officer, string id, string from, string? letter = null) =>
         (await PostAsync(hub, officer, $"/api/transfers/{id}/advance", new { requestId = Moves.Request(), from, letter })).Expect(HttpStatusCode.OK);
+
+    private static async Task ReturnAsync(HubServer hub, Person officer, string id) =>
+        (await PostAsync(hub, officer, $"/api/transfers/{id}/return", new { requestId = Moves.Request(), why = "档案未到" })).Expect(HttpStatusCode.OK);
 
     private static async Task<string?> LinkAsync(HubServer hub, Person reader, string id)
     {
