@@ -23,6 +23,10 @@ internal static class Promotion
             .May($"update contact set vouches = 0, proven_until = null where member = {member} and {doubtful}")
             .May($"update oidc_identity set vouches = 0 where member = {member} and {doubtful}")
             .May($"delete from session where member = {member} and {doubtful}")
+            // A second factor of that officer's would keep the member out.
+            .May($"delete from authenticator where member = {member} and {doubtful}")
+            .May($"delete from passkey where member = {member} and {doubtful}")
+            .May($"delete from recovery_code where member = {member} and {doubtful}")
             .May($"delete from api_token where made_by = {member} and {doubtful}")
             .May($"delete from calendar_address where member = {member} and {doubtful}");
 

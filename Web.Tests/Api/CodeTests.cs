@@ -32,6 +32,8 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         await thief.SignInAsync(person.Number, code);
         (await thief.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(HttpStatusCode.NoContent);
         using var program = await thief.ProgramAsync("read");
+        var key = (await thief.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK).Json.GetProperty("key").GetString()!;
+        (await thief.PostAsync("/api/me/factors/app", $$"""{"code":"{{Grains.Accounts.Authenticator.Code(key, hub.Clock.GetUtcNow())}}"}""")).Expect(HttpStatusCode.OK);
 
         Assert.Null(await hub.Services.GetRequiredService<Grains.Offices.OfficeService>().Appoint(
             await hub.ActorAsync(Tenant.OfficerAbove), Tenant.Root, new(Moves.Request(), person.Id, Grains.Rules.Role.Deputy, 3, "届中调整")));
@@ -40,6 +42,7 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         (await thief.PostAsync($"/api/members/{Tenant.Spare.Id}/code")).Expect(HttpStatusCode.Unauthorized);
         (await program.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized);
         (await thief.PostAsync("/api/sign-in", $$"""{"number":"{{person.Number}}","password":"{{Chosen}}"}""")).Expect(HttpStatusCode.Forbidden, "sign-in.code-expired");
+        // The factor that the thief planted does not keep the member out.
         await thief.SignInAsync(person.Number, (await above.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!);
         await hub.Services.GetRequiredService<Storage.HubDatabase>().Execute($"delete from office where member = {person.Id}");
     }
