@@ -117,6 +117,12 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
     public Task<IReadOnlyList<DateTimeOffset>> FactorDue(string member, CancellationToken cancellation) =>
         database.Query<DateTimeOffset>($"select d.due_at from factor_duty d where d.member = {member} and not {SecondFactors.Has($"d.member")}", cancellation);
 
+    /// <summary>Since when the company has been the member's only way in: one moment, or none.</summary>
+    public Task<IReadOnlyList<DateTimeOffset>> NoPassword(string member, CancellationToken cancellation) => database.Query<DateTimeOffset>($"""
+        select s.opened_at from session s join credential c on c.member = s.member
+        where s.member = {member} and s.provider is not null and (c.hash = '' or c.must_change = 1) order by s.opened_at limit 1
+        """, cancellation);
+
     public Task<IReadOnlyList<AccountChange>> AccountChanges(string member, DateTimeOffset since, CancellationToken cancellation) => database.Query<AccountChange>($"""
         select a.id, a.at, a.action, coalesce(who.name, '') as by_name, n.id as node, n.name as node_name
         from audit a join member m on m.id = a.subject join node n on n.id = m.node left join member who on who.id = a.actor

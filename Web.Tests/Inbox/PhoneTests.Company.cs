@@ -41,10 +41,15 @@ public sealed partial class PhoneTests
         await phone.TapAsync($"{OidcDoor}?to=/points");
 
         Assert.Equal(HttpStatusCode.Conflict, await phone.PostAsync(hub.Origin, "/api/me/identities/unlink", """{"provider":"oidc"}"""));
+        var asked = await IsAskedAsync();
         HttpStatusCode[] answers = [await phone.PostAsync(hub.Origin, "/api/password", First), await phone.PostAsync(hub.Origin, "/api/password", First)];
+        Assert.Equal((true, false), (asked, await IsAskedAsync()));
 
         await Database.Execute($"update credential set hash = {before.Hash}, must_change = 1 where member = {before.Member}");
         Assert.Equal([HttpStatusCode.NoContent, HttpStatusCode.BadRequest], answers);
+
+        async Task<bool> IsAskedAsync() => (await hub.Services.GetRequiredService<Web.Offices.OwnNotices>().Read(await hub.ActorAsync(Tenant.MustChange), default))
+            .Notices.Any(static it => it.Kind == Web.Offices.NoticeKind.NoPassword);
     }
 
     [Fact]

@@ -68,6 +68,7 @@ public sealed class OwnNotices(
                 new NoticeView(KindOf(it), $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.FactorDue(member, cancellation)).Select(static due =>
                 new NoticeView(NoticeKind.FactorDue, "factor", "", "", due - FactorDuty.Grace) { OpensAt = due }),
+            .. (await notices.NoPassword(member, cancellation)).Select(static at => new NoticeView(NoticeKind.NoPassword, "password", "", "", at)),
             .. (await notices.Devices(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Device, $"{it.At.ToUnixTimeMilliseconds()}", "", "", it.At) { Name = it.Name }),
         ];
@@ -121,6 +122,8 @@ public enum NoticeKind
     StaffNumber,
     /// <summary>The member changed their second factors, somebody removed them all, or the member's office requires one.</summary>
     Factor, FactorRemoved, FactorDue,
+    /// <summary>The member signs in through the company alone.</summary>
+    NoPassword,
     /// <summary>Somebody signed in as the member on a device that was not known.</summary>
     Device,
     /// <summary>The committee has voted on the branch's resolution about the member.</summary>

@@ -24,10 +24,11 @@ public sealed class AccountRoutes : IRoutes
         HttpContext context, Identities identities, AccountService accounts, IEnumerable<IProvider> providers, CancellationToken cancellation)
     {
         var (member, titles) = (context.User.Member(), providers.ToDictionary(static it => it.Provider, static it => it.Title));
+        var maySet = await accounts.MaySetFirstPassword(context.User.Session(), cancellation);
         return new IdentitiesView(
             (await identities.StaffNumberOf(member, cancellation)).Text,
             [.. (await identities.Of(member, cancellation)).Select(it => new IdentityView(it.Provider, titles[it.Provider], it.Vouches))],
-            await accounts.MaySetFirstPassword(context.User.Session(), cancellation));
+            maySet, !maySet && await accounts.Load(member, cancellation) is { Hash: "" } or { MustChange: true });
     }
 
     private static async Task<Answer> Unlink(UnlinkRequest asked, HttpContext context, Identities identities, AccountService accounts, SessionCache sessions)
@@ -52,7 +53,8 @@ public sealed class AccountRoutes : IRoutes
 
 /// <summary>The member's 工号, and the outside identities that sign them in.</summary>
 /// <param name="NoPassword">The member has none yet, and may set one with an empty <c>current</c>.</param>
-public sealed record IdentitiesView(string? StaffNumber, IdentityView[] Identities, bool NoPassword);
+/// <param name="NeedsCode">The member has none yet, and sets one after signing in with a code from their branch.</param>
+public sealed record IdentitiesView(string? StaffNumber, IdentityView[] Identities, bool NoPassword, bool NeedsCode);
 
 /// <param name="Vouches">False after the password was changed, until the member has signed in from it with the new one.</param>
 public sealed record IdentityView(Provider Provider, string Title, bool Vouches);

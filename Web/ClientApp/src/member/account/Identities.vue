@@ -27,6 +27,7 @@ const unlink = () =>
           $t('account.setPassword')
         }}</RouterLink>
       </template>
+      <p v-else-if="data.needsCode">{{ $t('account.needsCode') }}</p>
       <p v-if="!data.identities.length" class="quiet">{{ $t('account.noIdentities') }}</p>
       <ul v-else class="list">
         <li v-for="it in data.identities" :key="it.provider" class="spread">

@@ -57,6 +57,7 @@ const links: typeof paths = {
   staffNumber: () => '/me/account',
   factor: () => '/me/account',
   factorRemoved: () => '/me/account',
+  noPassword: () => '/me/account',
   factorDue: () => '/me/account',
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',

@@ -88,6 +88,7 @@ const words: typeof zh = {
   factor: 'Your two-step verification was changed. If that was not you, change your password at once.',
   factorRemoved:
     '{name} removed your two-step verification. If you did not ask for it, tell the organisation above at once.',
+  noPassword: 'Your company account is your only way in. Set a password of your own.',
   factorDue: 'Your office requires two-step verification. Turn it on by {time}.',
   newDevice:
     'Somebody signed in as you on a new device: {name}. If it was not you, change your password at once.',

@@ -77,6 +77,7 @@ export default {
   staffNumber: '{name}修改了你的工号。请在“登录与安全”里核对。',
   factor: '你的两步验证设置有变动。如果不是你本人操作，请马上修改密码。',
   factorRemoved: '{name}解除了你的两步验证。如果不是你要求的，请立即告知上级组织。',
+  noPassword: '你现在只能用公司账号登录。设一个自己的密码，离开单位以后也能登录。',
   factorDue: '你的职务要求两步验证，请在 {time} 之前开启。',
   newDevice: '有新设备用你的账号登录：{name}。如果不是你，请马上修改密码。',
   someDevice: '未知设备',
