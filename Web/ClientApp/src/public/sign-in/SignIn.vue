@@ -142,6 +142,7 @@ onUnmounted(() => clearInterval(timer))
         <button type="button" :aria-pressed="prefs.largeType" @click="prefs.largeType = !prefs.largeType">
           {{ $t('signIn.large') }}
         </button>
+        <a href="tel:12388">{{ $t('signIn.report') }}</a>
         <RouterLink to="/accessibility">{{ $t('signIn.access') }}</RouterLink>
         <button type="button" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">
           {{ prefs.locale === 'zh' ? 'English' : '中文' }}
@@ -226,7 +227,9 @@ h1 {
 }
 .foot {
   display: flex;
+  flex-wrap: wrap;
   justify-content: space-between;
+  column-gap: 8px;
   margin-top: auto;
 }
 .foot > * {

@@ -15,6 +15,7 @@ const words: typeof zh = {
   wait: 'Try again in {n} s',
   forgot: 'Forgot your password?',
   declare: 'No organisation yet? Register yourself',
+  report: 'Report: 12388',
   large: 'Large type',
   access: 'Accessibility',
 }

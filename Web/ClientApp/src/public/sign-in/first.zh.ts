@@ -13,6 +13,7 @@ export default {
   wait: '请在 {n} 秒后再试',
   forgot: '忘记密码',
   declare: '还没有组织关系？先申报',
+  report: '举报 12388',
   large: '大字',
   access: '无障碍',
 }
