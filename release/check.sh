@@ -3,7 +3,7 @@
 set -euo pipefail
 
 root=$(dirname -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")")
-readonly user=10001 glibc=2.28
+readonly user=10001 glibc=2.27
 
 say() { printf 'hub: %s\n' "$*" >&2; }
 fail() { say "FAILED: $*"; exit 1; }
