@@ -1,4 +1,5 @@
 using System.Buffers.Text;
+using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
@@ -55,7 +56,7 @@ public sealed class OidcOptions : IChannelSettings
 /// Every address that the server names is called under the rules of <see cref="Outside"/>.
 /// </summary>
 public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<OutsideOptions> listed, IOptions<InboxOptions> hub, TimeProvider clock, ILogger<Oidc> log)
-    : IFeature, IProvider, IDisposable
+    : IFeature, IProvider, ITriable, IDisposable
 {
     /// <summary>How long the server's addresses and keys are believed. A token under an unknown key has them read again at once.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromHours(1);
@@ -94,7 +95,7 @@ public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<Outside
     public Task<OutsidePerson?> Who(string code, string verifier) => Try<OutsidePerson>(async () =>
     {
         var server = await Discover(again: false);
-        var tokens = await Redeem(server, code, verifier);
+        var tokens = await Read(Redeem(server, code, verifier));
         var claims = await Verify(server, Text(tokens, "id_token") ?? "", verifier);
         var subject = Text(claims, "sub") ?? throw new InvalidDataException("the ID token names nobody");
         // Many servers put nothing but the subject into the token.
@@ -108,6 +109,22 @@ public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<Outside
             $"{server.Issuer} {subject}", Text(claims, _app.StaffClaim), Text(claims, "phone_number_verified") == "true" ? Text(claims, "phone_number") : null);
     });
 
+    /// <summary>Offers a code that nobody has. A server that knows the hub objects to the code, and not to the client.</summary>
+    async Task<string?> ITriable.Try()
+    {
+        try
+        {
+            using var call = Redeem(await Discover(again: true), "check", Digest("check"));
+            using var answer = await _outside.Value.Reading.SendAsync(call);
+            var error = answer.StatusCode == HttpStatusCode.Unauthorized ? "invalid_client" : Text(await answer.Content.ReadFromJsonAsync<JsonObject>() ?? [], "error");
+            return error is "invalid_client" or "unauthorized_client" ? "the server refuses Oidc:Client or Oidc:Secret" : null;
+        }
+        catch (Exception fault) when (Why(fault) is { } why)
+        {
+            return $"nobody could sign in: {why}";
+        }
+    }
+
     public void Dispose()
     {
         if (_outside.IsValueCreated)
@@ -116,7 +133,7 @@ public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<Outside
         }
     }
 
-    private Task<JsonObject> Redeem(Server server, string code, string verifier)
+    private HttpRequestMessage Redeem(Server server, string code, string verifier)
     {
         Dictionary<string, string> form = new() { ["grant_type"] = "authorization_code", ["code"] = code, ["redirect_uri"] = Back, ["code_verifier"] = verifier };
         var call = new HttpRequestMessage(HttpMethod.Post, server.Token);
@@ -131,7 +148,7 @@ public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<Outside
         }
 
         call.Content = new FormUrlEncodedContent(form);
-        return Read(call);
+        return call;
     }
 
     private async Task<JsonObject> Verify(Server server, string token, string verifier)
@@ -195,12 +212,21 @@ public sealed partial class Oidc(IOptions<OidcOptions> options, IOptions<Outside
         {
             return await work();
         }
-        catch (Exception fault) when (fault is InvalidDataException or HttpRequestException or OperationCanceledException or JsonException or ArgumentException or FormatException)
+        catch (Exception fault) when (Why(fault) is { } why)
         {
-            LogFailed(fault is InvalidDataException ? fault.Message : (fault as HttpRequestException)?.HttpRequestError.ToString() ?? fault.GetType().Name);
+            LogFailed(why);
             return null;
         }
     }
+
+    /// <summary>Null for a fault that is not the server's.</summary>
+    private static string? Why(Exception fault) => fault switch
+    {
+        InvalidDataException => fault.Message,
+        HttpRequestException call => call.HttpRequestError.ToString(),
+        OperationCanceledException or JsonException or ArgumentException or FormatException => fault.GetType().Name,
+        _ => null,
+    };
 
     private static string? Text(JsonObject claims, string name) => claims[name] is JsonValue value && $"{value}" is { Length: > 0 } text ? text : null;
 

@@ -18,7 +18,7 @@ internal sealed class ChannelSettings<T>(string name) : IValidateOptions<T>
         (options as IChannelSettings)?.Faults(name).ToList() is { Count: > 0 } faults ? ValidateOptionsResult.Fail(faults) : ValidateOptionsResult.Success;
 }
 
-/// <summary>A provider whose settings can be tried without a message to anybody. <c>hub check</c> finds it by the name of its section.</summary>
+/// <summary>A provider whose settings can be tried without a message to anybody. <c>hub check</c> finds it by the name of its section, alone or with <c>Trial</c> behind it.</summary>
 public interface ITriable
 {
     bool IsOn { get; }

@@ -54,6 +54,20 @@ public sealed partial class DirectoryOptions : IChannelSettings
 
     internal string[] Attributes => [.. new[] { StaffAttribute, NameAttribute, PhoneAttribute, WeComAttribute, DingTalkAttribute, FeishuAttribute }.Where(static it => it.Length > 0)];
 
+    /// <summary>Lets every entry pass by, and blocks until the last has.</summary>
+    /// <exception cref="IncompleteException">Whatever kept it from the last entry.</exception>
+    internal void Read(DateTimeOffset now, Action<Employee> take)
+    {
+        if (Url is null)
+        {
+            FileStaff.Read(File, take);
+        }
+        else
+        {
+            LdapStaff.Read(this, now, take);
+        }
+    }
+
     IEnumerable<string> IChannelSettings.Faults(string name)
     {
         foreach (var missing in SettingFaults.Missing(

@@ -139,10 +139,8 @@ public sealed partial class DirectoryRuns(
                 coalesce(l.accepted, 0) as is_accepted, case when l.left_at is null then 0 else 1 end as has_left
             from member m left join leaver l on l.member = m.id where m.node <> 'x-outside'
             """));
-        var settings = options.Value;
         await Task.Factory.StartNew(
-            settings.Url is null ? () => FileStaff.Read(settings.File, tally.Take) : () => LdapStaff.Read(settings, run.At, tally.Take),
-            CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).WaitAsync(Longest);
+            () => options.Value.Read(run.At, tally.Take), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).WaitAsync(Longest);
         if (tally.Entries == 0)
         {
             throw new IncompleteException(DirectoryFault.Empty);

@@ -67,13 +67,13 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         {
             yield return await provider.Try() is { } refusal
                 ? Finding.Fail(section.Name, refusal, $"compare the settings {section.Name}:… with what the provider shows")
-                : Finding.Ok(section.Name, "it lets the hub in; 发给自己 in the console sends a real message");
+                : Finding.Ok(section.Name, provider is IChannel ? "it lets the hub in; 发给自己 in the console sends a real message" : "it lets the hub in");
         }
     }
 
     // By name, because the other features need a database to be made.
     private ITriable? Provider(string section) => typeof(ITriable).Assembly.GetTypes()
-        .FirstOrDefault(type => type.Name == section && type.IsAssignableTo(typeof(ITriable))) is { } type ? (ITriable)services.GetRequiredService(type) : null;
+        .FirstOrDefault(type => (type.Name == section || type.Name == $"{section}Trial") && type.IsAssignableTo(typeof(ITriable))) is { } type ? (ITriable)services.GetRequiredService(type) : null;
 
     private string? Faults(Section section)
     {
@@ -98,7 +98,7 @@ internal sealed class ProviderCheck(IServiceProvider services, ServerSettings se
         try
         {
             await socket.ConnectAsync(address.IdnHost, port, patience.Token);
-            return Finding.Ok(subject, $"{address.Host}:{port} takes connections; its certificate and the hub's account there were not tried");
+            return Finding.Ok(subject, $"{address.Host}:{port} takes connections; its certificate was not tried");
         }
         catch (Exception fault) when (fault is SocketException or OperationCanceledException)
         {

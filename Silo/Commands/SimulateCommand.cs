@@ -37,6 +37,8 @@ internal static class SimulateCommand
                   HUB__Mail__Host=127.0.0.1 HUB__Mail__Port={simulator.Mail.Port} HUB__Mail__Tls=false HUB__Mail__From=hub@example.cn
                   HUB__Sms__Gateway={url}{SmsPlayed.Path} HUB__Sms__Secret={SmsPlayed.Secret}
 
+                  the messengers take any secret but "{Simulator.WrongSecret}"
+
                   the company's sign-in:
                   Oidc__Issuer={url}{OidcPlayed.Path} Oidc__Inside=true Oidc__Client={OidcPlayed.Client} Oidc__Secret={OidcPlayed.Secret}
 

@@ -17,7 +17,8 @@ internal static class DingTalkPlayed
     {
         var results = new ConcurrentDictionary<long, object>();
         var asked = new ConcurrentDictionary<long, int>();
-        app.MapGet("/gettoken", () => Results.Json(new { errcode = 0, errmsg = "ok", access_token = phones.Token(Way.DingTalk), expires_in = 7_200 }));
+        app.MapGet("/gettoken", (string? appsecret) => appsecret is null or Simulator.WrongSecret ? Refused(40089)
+            : Results.Json(new { errcode = 0, errmsg = "ok", access_token = phones.Token(Way.DingTalk), expires_in = 7_200 }));
         app.MapPost("/topapi/message/corpconversation/asyncsend_v2", (string? access_token, Message message) => phones.Take(() =>
         {
             var people = message.People.Split(',');

@@ -22,7 +22,8 @@ internal static class FeishuPlayed
     {
         var calls = new List<DateTimeOffset>();
         var ids = new HashSet<(string, string)>();
-        app.MapPost("/open-apis/auth/v3/tenant_access_token/internal", () => Results.Json(new { code = 0, msg = "ok", tenant_access_token = phones.Token(Way.Feishu), expire = 7_200 }));
+        app.MapPost("/open-apis/auth/v3/tenant_access_token/internal", (JsonObject asked) => (string?)asked["app_secret"] is null or Simulator.WrongSecret ? Refused(10014)
+            : Results.Json(new { code = 0, msg = "ok", tenant_access_token = phones.Token(Way.Feishu), expire = 7_200 }));
         app.MapPost("/open-apis/im/v1/messages", (HttpContext context, One one) => phones.Take(() =>
         {
             if (Refuse(context) is { } refused)

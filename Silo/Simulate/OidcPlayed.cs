@@ -61,7 +61,9 @@ internal static class OidcPlayed
                 .Configure(options => options.TimeProvider = clock);
             server.UseAspNetCore().DisableTransportSecurityRequirement().EnableAuthorizationEndpointPassthrough();
             On<ValidateAuthorizationRequestContext>(static asked => Admit(asked, asked.ClientId == Client));
-            On<ValidateTokenRequestContext>(static asked => Admit(asked, asked is { ClientId: Client, Request.ClientSecret: Secret }));
+            // The client is looked at before its code.
+            On<ValidateTokenRequestContext>(
+                static asked => Admit(asked, asked is { ClientId: Client, Request.ClientSecret: Secret }), OpenIddictServerHandlers.Exchange.ValidateAuthentication.Descriptor.Order - 1);
             On<HandleUserInfoRequestContext>(asked =>
             {
                 var employee = company.Employee(asked.Subject!);
@@ -69,8 +71,8 @@ internal static class OidcPlayed
                 (asked.PhoneNumber, asked.PhoneNumberVerified, asked.Email) = (employee.Phone, employee.IsPhoneVerified, employee.Mail);
             });
 
-            void On<T>(Action<T> handle)
-                where T : BaseContext => server.AddEventHandler<T>(handler => handler.UseInlineHandler(context =>
+            void On<T>(Action<T> handle, int order = 0)
+                where T : BaseContext => server.AddEventHandler<T>(handler => handler.SetOrder(order).UseInlineHandler(context =>
                 {
                     handle(context);
                     return default;

@@ -42,6 +42,9 @@ internal sealed class Simulator(TimeProvider clock)
         (SmsPlayed.Path, Way.Sms), (WebPushPlayed.Path, Way.WebPush),
     ];
 
+    /// <summary>The one secret that the messengers refuse.</summary>
+    public const string WrongSecret = "wrong";
+
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<string, string> _codes = [];
     private readonly Dictionary<Way, (string Text, DateTimeOffset Until)> _tokens = [];

@@ -17,7 +17,7 @@ internal static class WeComPlayed
 
     public static void Map(WebApplication app, Simulator phones)
     {
-        app.MapGet("/cgi-bin/gettoken", () => phones.Of(Way.WeCom).Stranger ? Refused(60020)
+        app.MapGet("/cgi-bin/gettoken", (string? corpsecret) => corpsecret is null or Simulator.WrongSecret ? Refused(40001) : phones.Of(Way.WeCom).Stranger ? Refused(60020)
             : Results.Json(new { errcode = 0, errmsg = "ok", access_token = phones.Token(Way.WeCom), expires_in = 7_200 }));
         app.MapGet("/connect/oauth2/authorize", (string redirect_uri, string state, HttpRequest phone) => phones.Vouch(phone, redirect_uri, state));
         app.MapGet("/wwlogin/sso/login", (string login_type, string redirect_uri, string state, HttpRequest desk) =>

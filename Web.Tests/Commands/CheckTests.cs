@@ -40,6 +40,25 @@ public sealed class CheckTests : IDisposable
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
     }
 
+    [Theory]
+    [InlineData("demo", "ok")]
+    [InlineData(Simulator.WrongSecret, "FAIL")]
+    public async Task Check_finds_a_wrong_secret_at_the_messengers_the_oidc_server_and_the_directory(string secret, string verdict)
+    {
+        var company = new Simulator(TimeProvider.System);
+        await using var providers = await Simulator.StartAsync(company, 0, default);
+        var url = providers.Urls.First();
+        company.Staff["zhang"] = new Employee("1001");
+
+        var (_, lines) = await CheckAsync(
+            Usual(_folder["data"]), $"WeCom:Base={url}", "WeCom:Corp=a", "WeCom:Agent=1", $"WeCom:Secret={secret}", $"DingTalk:Base={url}", "DingTalk:Key=a", "DingTalk:Agent=1",
+            $"DingTalk:Secret={secret}", $"Feishu:Base={url}", "Feishu:App=a", $"Feishu:Secret={secret}", $"Oidc:Issuer={url}{OidcPlayed.Path}", "Oidc:Inside=true",
+            $"Oidc:Client={OidcPlayed.Client}", $"Oidc:Secret={secret}", $"Directory:Url={company.Directory.Url}", "Directory:Tls=false", $"Directory:User={DirectoryPlayed.User}",
+            $"Directory:Password={secret}", $"Directory:Base={DirectoryPlayed.Base}");
+
+        Assert.All(["WeCom", "DingTalk", "Feishu", "Oidc", "Directory"], subject => Assert.Matches($"(?m)^{verdict} +{subject} .*(lets the hub in|refuses)", lines));
+    }
+
     [Fact]
     public async Task Check_lists_everything_that_will_not_work_with_what_to_do()
     {
@@ -50,10 +69,11 @@ public sealed class CheckTests : IDisposable
             {
                 Port = ((IPEndPoint)taken.LocalEndpoint).Port, Database = $"Host=127.0.0.1;Port=1;Username=x;Password={Hush}", Certificate = _folder["none.pem"], Url = new Uri("http://hub.example.cn"),
             },
-            $"WeCom:Secret={Hush}", $"Platforms:Gateway=http://127.0.0.1:1/{Hush}", $"Platforms:Secret={Hush}", "Audit:Syslog=tls://127.0.0.1:1");
+            $"WeCom:Secret={Hush}", $"Platforms:Gateway=http://127.0.0.1:1/{Hush}", $"Platforms:Secret={Hush}", "Audit:Syslog=tls://127.0.0.1:1",
+            $"Directory:File={_folder["none.csv"]}");
 
         Assert.Equal(ExitCode.CheckFailed, code);
-        Assert.All(["folder", "port", "address", "certificate", "database", "WeCom", "Platforms", "Audit"], subject => Assert.Matches($@"(?m)^FAIL +{subject} .+\n +→ \w", lines));
+        Assert.All(["folder", "port", "address", "certificate", "database", "WeCom", "Platforms", "Audit", "Directory"], subject => Assert.Matches($@"(?m)^FAIL +{subject} .+\n +→ \w", lines));
         Assert.DoesNotContain(Hush, lines, StringComparison.Ordinal);
     }
 
