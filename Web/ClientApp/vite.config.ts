@@ -73,13 +73,15 @@ export default defineConfig({
             { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
           ],
         },
-        // Hashes only: the start page and the worker list hundreds of files, and every member downloads both.
+        // Short hashes only: the start page and the worker list hundreds of files, and every member downloads both.
         chunkFileNames: (chunk) =>
-          chunk.moduleIds.some((id) => OFFICERS.test(id)) ? 'assets/officer-[hash].js' : 'assets/[hash].js',
+          chunk.moduleIds.some((id) => OFFICERS.test(id))
+            ? 'assets/officer-[hash:7].js'
+            : 'assets/[hash:7].js',
         assetFileNames: (asset) =>
           asset.originalFileNames.some((name) => OFFICERS.test(name))
-            ? 'assets/officer-[hash][extname]'
-            : 'assets/[hash][extname]',
+            ? 'assets/officer-[hash:7][extname]'
+            : 'assets/[hash:7][extname]',
       },
     },
   },
