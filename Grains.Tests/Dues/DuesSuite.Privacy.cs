@@ -164,6 +164,20 @@ public abstract partial class DuesSuite
     }
 
     [Fact]
+    public async Task A_member_withdraws_the_reason_for_relief_and_the_relief_stands()
+    {
+        var relieved = await _scene.MemberAsync(4_321_00);
+        var waiver = await AskAsync(relieved, new(NewId(), DuesRequestKind.Relief, July, 1, 0, "生病"));
+        Done(await DecideAsync(Branch.Secretary, waiver) ?? await DecideAsync(Committee.Secretary, waiver));
+
+        Done(await _scene.Get<Retention.Consents>().Withdraw(relieved, new(NewId(), Retention.Sensitive.Hardship)));
+
+        Assert.Equal(
+            ("", DuesRequestState.Granted),
+            await _scene.Get<global::Storage.HubDatabase>().First<(string, DuesRequestState)>($"select note, state from dues_request where member = {relieved.Member}"));
+    }
+
+    [Fact]
     public async Task A_live_sum_to_which_nobody_has_paid_is_zero()
     {
         await _scene.MemberAsync();

@@ -74,6 +74,9 @@ public sealed class TransferTests(HubServer hub) : IClassFixture<HubServer>
         (await officer.PostAsync($"/api/transfers/{id}/papers/check", $$"""{"requestId":"{{Moves.Request()}}","slot":"committeeLetter","accepted":true}""")).Expect(HttpStatusCode.OK);
         (await member.PostAsync($"/api/transfers/{id}/withdraw", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.OK);
         (await member.SendAsync(Upload(id))).Expect(HttpStatusCode.Conflict, "transfer.closed");
+
+        (await member.PostAsync("/api/me/consents/withdraw", $$"""{"requestId":"{{Moves.Request()}}","field":"documents"}""")).Expect(HttpStatusCode.NoContent);
+        (await officer.GetAsync($"/api/media/{media}")).Expect(HttpStatusCode.NotFound);
     }
 
     [Fact]
