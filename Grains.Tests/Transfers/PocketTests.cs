@@ -1,4 +1,6 @@
 using Dapper;
+using Grains.Commands;
+using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tests.Relations;
 using Grains.Transfers;
@@ -11,7 +13,7 @@ public sealed class SqlitePocketTests(SqliteGrains hub) : PocketTests(hub), ICla
 public sealed class PostgresPocketTests(PostgresGrains hub) : PocketTests(hub), IClassFixture<PostgresGrains>;
 
 /// <summary>Members whose relation is not registered: who is on the list, in which order, and what the hub knows of each.</summary>
-public abstract class PocketTests(GrainsOverStorage hub)
+public abstract partial class PocketTests(GrainsOverStorage hub)
 {
     [Fact]
     public async Task Everyone_whose_relation_is_elsewhere_is_listed_longest_first_page_by_page()
@@ -54,7 +56,7 @@ public abstract class PocketTests(GrainsOverStorage hub)
 
         Assert.Equal(expected, paged);
         Assert.Equal(2, (await pockets.People(officer, town.East.Path, Relation.Pocket, null, now)).Lines.Length);
-        var figures = await pockets.Figures(town.Root.Path, now);
+        var figures = await pockets.Figures(town.Root.Path, TimeProvider.System.GetUtcNow());
         Assert.Equal((3, 2, 1), (figures.Elsewhere[Relation.Pocket], figures.Elsewhere[Relation.Unknown], figures.Elsewhere[Relation.TemporaryLetter]));
         Assert.Equal((6, 5), (figures.NeverStarted, figures.LongAway));
     }
@@ -69,8 +71,9 @@ public abstract class PocketTests(GrainsOverStorage hub)
         var id = await town.BringAsync(holder, TransferState.SourceBranchOk);
         Town.Ok(await town.AdvanceAsync(id, town.EastOfficer, TransferState.SourceBranchOk, "字 9 号", 30));
         var issued = (await town.CaseAsync(id)).IssuedAt!.Value;
-        await ChangeAsync("update member set relation = 'Pocket' where id = @member", holder, 0);
-        await SinceAsync(holder, issued.AddDays(9).ToUnixTimeMilliseconds());
+        hub.Clock.Advance(TimeSpan.FromDays(9));
+        await StandAsync(holder, town.From.Id, Relation.Pocket);
+        await StandAsync(holder, town.From.Id, Relation.Unknown);
         await SinceAsync(none, issued.AddDays(1).ToUnixTimeMilliseconds());
 
         var people = (await pockets.People(officer, town.From.Path, null, null, now)).Lines;
@@ -83,7 +86,14 @@ public abstract class PocketTests(GrainsOverStorage hub)
     }
 
     private Task SinceAsync(string member, long since) =>
-        ChangeAsync("update membership set since = @since where member = @member and kind = 'Home' and until is null", member, since);
+        ChangeAsync("update member set created_at = @since where id = @member", member, since);
+
+    private async Task StandAsync(string member, string node, Relation relation)
+    {
+        var version = (await hub.Services.GetRequiredService<IOrganisationStore>().Standing(member, default))!.Version;
+        Town.Ok(await hub.Services.GetRequiredService<CommandRunner>().Run(
+            new Changes().Write(new StandingChange(member, version, node, Category.Full, relation, hub.Clock.GetUtcNow(), "correction", "", ""))));
+    }
 
     private async Task ChangeAsync(string sql, string member, long since)
     {

@@ -310,6 +310,7 @@ public sealed class CoverageService(
 public static class CoverageActions
 {
     public const string Drop = "coverage.drop";
+    public const string Policy = "coverage.policy";
     public const string Target = "coverage.target";
 }
 

@@ -26,9 +26,10 @@ public enum DeclarationState
 /// <param name="Receipt">From who has no session; from who has one it is the <paramref name="RequestId"/>.</param>
 /// <param name="Joined"><c>yyyy-MM</c>; absent for who has not joined.</param>
 /// <param name="Region">Six digits of the county where the person lives; absent: not known.</param>
+/// <param name="Grid">The grid whose card opened the form. The declaration waits there, and counts as found by it.</param>
 public sealed record Declare(
     [Optional] string? Receipt, [Optional] string? RequestId, string? Name, [property: JsonRequired] Category Category, [Optional] string? Joined, [Optional] string? Region, string? Place,
-    string? Employer, [Optional] string? Phone, string? Note)
+    string? Employer, [Optional] string? Phone, string? Note, [Optional] string? Grid)
 {
     /// <summary>Never printed: it is personal.</summary>
     public override string ToString() => nameof(Declare);
@@ -103,7 +104,9 @@ public sealed class DeclarationService(
             return Rulebook.DeclareOnce;
         }
 
-        if (await DeskOf(said.Region) is not { } node)
+        // A card outlives its grid, and then opens the form like any other link.
+        var grid = await database.First<string>($"select id from node where id = {asked.Grid ?? ""} and kind = 'Grid' and dissolved_at is null");
+        if ((grid ?? await DeskOf(said.Region)) is not { } node)
         {
             return Rulebook.DeclareNowhere;
         }
@@ -117,9 +120,9 @@ public sealed class DeclarationService(
         return await commands.Run(
             new Changes()
                 .Must($"""
-                    insert into declaration (id, member, name, category, joined, region, place, employer, phone, note, credential, node, at, state)
+                    insert into declaration (id, member, name, category, joined, region, place, employer, phone, note, credential, node, at, state, grid)
                     values ({id}, {said.Member}, {said.Name}, {said.Category}, {said.Joined}, {said.Region}, {said.Place}, {said.Employer},
-                        {said.Phone}, {said.Note}, {credential}, {node}, {now}, 'Waiting')
+                        {said.Phone}, {said.Note}, {credential}, {node}, {now}, 'Waiting', {grid})
                     """)
                 .Audit(DeclarationActions.Made, id, node)
                 .TellPage(node, NoticeKinds.Declarations, node),

@@ -19,6 +19,10 @@ public enum MatterKind
     Flags,
     /// <summary>A member has left the company, and the relation has not followed.</summary>
     Leaver,
+    /// <summary>An enterprise whose instructor's post has ended: for its officers, and for those to whom it is offered.</summary>
+    Handover, Offered,
+    /// <summary>An enterprise that the reader has yet to visit in this period.</summary>
+    Visit,
     Lesson,
     Minutes,
     /// <summary>A study item to remove from another platform by hand.</summary>

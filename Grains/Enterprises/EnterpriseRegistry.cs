@@ -28,15 +28,27 @@ public enum UnitCover
     Own,
 }
 
+/// <summary>What a unit of the registry is. The names are stored; never rename one.</summary>
+public enum UnitKind
+{
+    /// <summary>非公企业</summary>
+    Company,
+    /// <summary>个体工商户</summary>
+    Individual,
+    /// <summary>社会组织</summary>
+    Social,
+}
+
 /// <summary>An enterprise of the registry.</summary>
 /// <param name="Node">The node that covers it; there is always one.</param>
 /// <param name="Holder">Name of who holds its seat, <paramref name="HolderId"/> their id, and <paramref name="Seat"/> the node of the seat.</param>
 /// <param name="Party">Declared members of the Party; <paramref name="Full"/>: full members among them.</param>
+/// <param name="Large">规模以上.</param>
 [method: ExplicitConstructor]
 public sealed record Enterprise(
     string Id, string Name, string Region, string Industry, int Staff, EnterpriseState State, string Node, string NodeName, NodeKind NodeKind,
     [property: JsonIgnore] string NodePath, UnitCover Cover, string? Holder, [property: JsonIgnore] string? HolderId, [property: JsonIgnore] string? Seat,
-    string? MergedInto, string? MergedIntoName, long RegisteredAt, int Party, int Full);
+    string? MergedInto, string? MergedIntoName, long RegisteredAt, int Party, int Full, UnitKind Kind, bool Large);
 
 /// <summary>Somebody whom an enterprise declared as a member of the Party, or on the way to it.</summary>
 /// <param name="Linked">To a member of the hub; <paramref name="Here"/>: who is on the roster of the node that covers the enterprise.</param>
@@ -60,7 +72,7 @@ public sealed class EnterpriseRegistry(HubDatabase database) : IFeature, INodeEn
 {
     private static readonly Sql Select = $"""
         select e.id, e.name, e.region, e.industry, e.staff, e.state, e.node, n.name as node_name, n.kind as node_kind, n.path as node_path,
-            e.cover, h.name as holder, e.holder as holder_id, e.seat, e.merged_into, i.name as merged_into_name, e.registered_at,
+            e.cover, h.name as holder, e.holder as holder_id, e.seat, e.merged_into, i.name as merged_into_name, e.registered_at, e.kind, e.large,
             (select count(*) from enterprise_member d where d.enterprise = e.id and d.ended_at is null
                 and d.category in ('Full', 'Probationary', 'Disciplined')) as party,
             (select count(*) from enterprise_member d where d.enterprise = e.id and d.ended_at is null and d.category = 'Full') as "full"

@@ -9,10 +9,12 @@ namespace Grains.Enterprises;
 
 /// <summary>A new enterprise. The client chooses its id (<c>e-…</c>).</summary>
 /// <param name="Node">The regional node that covers it until it has something better.</param>
-public sealed record RegisterEnterprise(string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node);
+public sealed record RegisterEnterprise(
+    string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node, [Optional] UnitKind? Kind, [Optional] bool? Large);
 
-/// <summary>Another name, place, industry or size. What was is kept in the history.</summary>
-public sealed record AmendEnterprise(string? RequestId, string? Name, string? Region, string? Industry, int? Staff);
+/// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
+public sealed record AmendEnterprise(
+    string? RequestId, string? Name, string? Region, string? Industry, int? Staff, [Optional] UnitKind? Kind, [Optional] bool? Large);
 
 /// <summary>Another node covers it: a joint branch, or a regional one. Its own is founded with <see cref="FoundNode"/>.</summary>
 public sealed record CoverEnterprise(string? RequestId, string? Node);
@@ -46,7 +48,7 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise asked)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff);
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
         return tree.Run(by, asked.RequestId, EnterpriseActions.Register, $"register {asked.Id} {asked.Node} {fields}", async change =>
         {
             if (!Gatherings.Room.IsClientId(asked.Id))
@@ -65,8 +67,9 @@ public sealed class EnterpriseService(
                 ?? (!Covers(node.Kind) ? Rulebook.EnterpriseCover : await registry.One(id) is not null ? Rulebook.Conflict : null);
             return refusal is not null ? refusal : TreeService.Touch(node.Id)
                 .Must($"""
-                    insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at)
-                    values ({id}, {fields.Name}, {fields.Region}, {fields.Industry}, {fields.Staff}, 'Active', {node.Id}, {CoverOf(node.Kind)}, {change.At})
+                    insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at, kind, large)
+                    values ({id}, {fields.Name}, {fields.Region}, {fields.Industry}, {fields.Staff}, 'Active', {node.Id}, {CoverOf(node.Kind)}, {change.At},
+                        {fields.Kind ?? UnitKind.Company}, {fields.Large ?? false})
                     """)
                 .Must(Note(id, "registered", change))
                 .Answer(OrganisationAnswer.Text(id));
@@ -75,12 +78,14 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise asked)
     {
-        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff);
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
         return Change(by, id, asked.RequestId, EnterpriseActions.Amend, $"amend {id} {fields}", async (enterprise, change) =>
             fields.Ask() is { } refusal ? refusal : TreeService.Touch(enterprise.Node)
                 .Must(Note(id, "amended", change))
                 .Must($"""
-                    update enterprise set name = {fields.Name}, region = {fields.Region}, industry = {fields.Industry}, staff = {fields.Staff} where id = {id}
+                    update enterprise set name = {fields.Name}, region = {fields.Region}, industry = {fields.Industry}, staff = {fields.Staff},
+                        kind = {fields.Kind ?? enterprise.Kind}, large = {fields.Large ?? enterprise.Large}
+                    where id = {id}
                     """)
                 .Answer(OrganisationAnswer.Text(id)));
     }
@@ -322,15 +327,20 @@ public sealed class EnterpriseService(
     /// <summary>What is typed about an enterprise.</summary>
     private sealed record Fields(string Name, string Region, string Industry, int Staff)
     {
+        public UnitKind? Kind { get; init; }
+
+        public bool? Large { get; init; }
+
         public static Fields Of(string? name, string? region, string? industry, int? staff) =>
             new(PlainText.Clean(name), PlainText.Clean(region), PlainText.Clean(industry), staff ?? 0);
 
         public Refusal? Ask() =>
-            PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? Rulebook.EnterpriseName
+            !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
+            : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? Rulebook.EnterpriseName
             : PlainText.CodePoints(Region) > FieldMost || PlainText.CodePoints(Industry) > FieldMost || Staff is < 0 or > StaffMost ? Rulebook.EnterpriseFields
             : null;
 
-        public override string ToString() => $"{Staff} {Region} {Industry} {Name}";
+        public override string ToString() => $"{Staff}{Kind}{Large} {Region} {Industry} {Name}";
     }
 }
 
@@ -343,6 +353,7 @@ public static class EnterpriseActions
     public const string End = "enterprise.end";
     public const string Export = "enterprise.export";
     public const string Look = "enterprise.look";
+    public const string Mass = "enterprise.mass";
     public const string Register = "enterprise.register";
     public const string Withdraw = "enterprise.withdraw";
 }

@@ -279,7 +279,19 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             where t.member = @Member order by s.transfer, s.seq
             """),
         new("outreach", "寻访记录", ["outreach"], """
-            select o.way, o.note, o.at from outreach o where o.member = @Member order by o.at
+            select o.way, o.note, o.at, o.answer, o.answered_at from outreach o where o.member = @Member order by o.at
+            """),
+        new("namesakes", "同名同号核实", ["namesake"], """
+            select at from namesake where member = @Member order by at
+            """),
+        new("ties", "联系的企业", ["enterprise_tie"], """
+            select e.name as enterprise, t.kind, t.since, t.until from enterprise_tie t join enterprise e on e.id = t.enterprise where t.member = @Member order by t.since
+            """),
+        new("enterpriseVisits", "企业走访", ["enterprise_visit"], """
+            select e.name as enterprise, v.day from enterprise_visit v join enterprise e on e.id = v.enterprise where v.member = @Member order by v.day
+            """),
+        new("fullTime", "专职党务工作", ["party_worker"], """
+            select n.name as organisation, w.since, w.until from party_worker w join node n on n.id = w.node where w.member = @Member order by w.since
             """),
         new("cards", "活动证", ["card"], """
             select home_name, host_name, note, state, asked_at, since, until, ended_at, why from card where member = @Member order by asked_at

@@ -222,7 +222,8 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
     private static Changes Change(string action, string node, string holder, Role role) => new Changes()
         .Audit(action, holder, $"{node} {role}")
         .Tell(holder, NoticeKinds.Me, holder)
-        .TellPage(node, NoticeKinds.Offices, node);
+        .TellPage(node, NoticeKinds.Offices, node)
+        .TellDesk(node);
 
     [method: ExplicitConstructor]
     private sealed record OverRow(string Member, string Node, Role Role, long Since, DateTimeOffset Until, string Path);

@@ -21,7 +21,7 @@ internal interface IExportRow
 
 /// <summary>A running enterprise as an export writes it; <paramref name="Path"/> is that of the node which covers it.</summary>
 [method: ExplicitConstructor]
-public sealed record ExportEnterprise(string Id, string Name, string Region, string Industry, long Staff, UnitCover Cover, string Path) : IExportRow;
+public sealed record ExportEnterprise(string Id, string Name, string Region, string Industry, long Staff, UnitCover Cover, string Path, UnitKind Kind, bool Large) : IExportRow;
 
 /// <summary>A member as an export writes it.</summary>
 [method: ExplicitConstructor]
@@ -93,7 +93,7 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
         string path, [EnumeratorCancellation] CancellationToken cancellation)
     {
         Sql enterprises = $"""
-            select m.id, m.name, m.region, m.industry, m.staff, m.cover, n.path
+            select m.id, m.name, m.region, m.industry, m.staff, m.cover, n.path, m.kind, m.large
             from enterprise m join node n on n.id = m.node where n.dissolved_at is null and m.state = 'Active'
             """;
         await foreach (var page in PagesAsync<ExportEnterprise>(enterprises, path, Paging.Most, cancellation))

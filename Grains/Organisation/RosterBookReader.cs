@@ -36,7 +36,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
             where d.ended_at is null and e.state = 'Active'
             """)).ToLookup(static row => row.Enterprise, static row => new RosterDeclared(row.Name, row.Category));
         var enterprises = await snapshot.Query<EnterpriseRow>(
-            $"select id, name, region, industry, staff, node, cover from enterprise where state = 'Active' order by id");
+            $"select id, name, region, industry, staff, node, cover, kind, large from enterprise where state = 'Active' order by id");
 
         var present = RosterCheck.HasStaffNumbers(file) ? await PresentAsync(snapshot) : [];
         var (numbers, people) = (new HashSet<string>(), new HashSet<string>());
@@ -57,7 +57,7 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
             Tree = head,
             Present = present,
             Granting = granting.ToHashSet(StringComparer.Ordinal),
-            Enterprises = [.. enterprises.Select(e => new RosterEnterprise(e.Id, e.Name, e.Region, e.Industry, e.Staff, e.Node, e.Cover, [.. declared[e.Id]]))],
+            Enterprises = [.. enterprises.Select(e => new RosterEnterprise(e.Id, e.Name, e.Region, e.Industry, e.Staff, e.Node, e.Cover, [.. declared[e.Id]], e.Kind, e.Large))],
             Lines = lines.ToDictionary(static line => line.Id, static line => (line.Region, line.Sector)),
         };
     }
@@ -90,5 +90,5 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
     private sealed record DeclaredRow(string Enterprise, string Name, Category Category);
 
     [method: ExplicitConstructor]
-    private sealed record EnterpriseRow(string Id, string Name, string Region, string Industry, int Staff, string Node, UnitCover Cover);
+    private sealed record EnterpriseRow(string Id, string Name, string Region, string Industry, int Staff, string Node, UnitCover Cover, UnitKind Kind, bool Large);
 }

@@ -4,7 +4,7 @@ namespace Grains.Organisation;
 /// Columns that a sheet may have. A sheet of people must have path, name and category; one of organisations has path and
 /// kind and no name; one of enterprises has path and enterprise and neither a kind nor a name.
 /// </summary>
-public enum RosterColumn { Path, Name, Category, Phone, Joined, Number, Relation, Post, StaffNumber, Kind, Region, Sector, Enterprise, Industry, Staff, Cover, Declared }
+public enum RosterColumn { Path, Name, Category, Phone, Joined, Number, Relation, Post, StaffNumber, Kind, Region, Sector, Enterprise, Industry, Staff, Cover, Declared, UnitKind, Large }
 
 /// <summary>Where each column stands in this file, found by its heading, in any order.</summary>
 public sealed class RosterColumns
@@ -37,6 +37,7 @@ public sealed class RosterColumns
         ["职工人数"] = RosterColumn.Staff, ["员工人数"] = RosterColumn.Staff, ["staff"] = RosterColumn.Staff,
         ["覆盖方式"] = RosterColumn.Cover, ["cover"] = RosterColumn.Cover,
         ["申报党员"] = RosterColumn.Declared, ["declared"] = RosterColumn.Declared,
+        ["单位类型"] = RosterColumn.UnitKind, ["unitkind"] = RosterColumn.UnitKind, ["规模以上"] = RosterColumn.Large, ["large"] = RosterColumn.Large,
     };
 
     private readonly int[] _at = [.. Enumerable.Repeat(-1, Enum.GetValues<RosterColumn>().Length)];

@@ -9,7 +9,7 @@ namespace Grains.Organisation;
 /// <param name="Node">The node that covers it, in the plan or there already.</param>
 public sealed record RosterEnterprise(
     string Id, string Name, string Region, string Industry, int Staff, string Node, UnitCover Cover,
-    IReadOnlyList<RosterDeclared> Declared);
+    IReadOnlyList<RosterDeclared> Declared, UnitKind Kind = UnitKind.Company, bool Large = false);
 
 /// <summary>Somebody whom an enterprise declares.</summary>
 public sealed record RosterDeclared(string Name, Category Category);
@@ -31,6 +31,24 @@ public static class EnterpriseWords
         UnitCover.Own => "自有党组织",
         UnitCover.Joint => "联合党支部",
         _ => "区域兜底",
+    };
+
+    /// <summary>An empty cell is a 非公企业; null where the word is none.</summary>
+    public static UnitKind? ToKind(string word) => word.Length == 0 ? UnitKind.Company : Enum.GetValues<UnitKind>().Cast<UnitKind?>().FirstOrDefault(kind => Of(kind!.Value) == word);
+
+    public static string Of(UnitKind kind) => kind switch
+    {
+        UnitKind.Individual => "个体工商户",
+        UnitKind.Social => "社会组织",
+        _ => "非公企业",
+    };
+
+    /// <summary>Whether it is 规模以上; null where the word is none.</summary>
+    public static bool? ToLarge(string word) => word switch
+    {
+        "是" => true,
+        "否" or "" => false,
+        _ => null,
     };
 
     /// <summary>Who is declared, one after the other: <c>王小明(正式党员)、李红(预备党员)</c>.</summary>

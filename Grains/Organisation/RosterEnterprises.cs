@@ -33,6 +33,11 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         {
             problems.Add(RosterProblem.Word(row.Line, RosterColumn.Cover));
         }
+        var (kind, large) = (EnterpriseWords.ToKind(columns.Cell(row, RosterColumn.UnitKind)), EnterpriseWords.ToLarge(columns.Cell(row, RosterColumn.Large)));
+        if (kind is null || large is null)
+        {
+            problems.Add(RosterProblem.Word(row.Line, kind is null ? RosterColumn.UnitKind : RosterColumn.Large));
+        }
         var declared = Declared(row.Line, columns.Cell(row, RosterColumn.Declared));
         var staff = Staff(row.Line, columns.Cell(row, RosterColumn.Staff));
         if (problems.Count > before)
@@ -44,7 +49,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
             problems.Add(RosterProblem.EnterpriseTwice(at, _listed[(name, region)]));
             return;
         }
-        _read.Add((at, new RosterEnterprise(Storage.Ids.New("e-"), name, region, industry, staff, "", default, declared), path, cover));
+        _read.Add((at, new RosterEnterprise(Storage.Ids.New("e-"), name, region, industry, staff, "", default, declared, kind!.Value, large!.Value), path, cover));
     }
 
     /// <summary>Finds the nodes that cover them.</summary>
@@ -103,7 +108,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     };
 
     private static bool Same(RosterEnterprise one, RosterEnterprise other) =>
-        (one.Industry, one.Staff, one.Node, one.Cover) == (other.Industry, other.Staff, other.Node, other.Cover)
+        (one.Industry, one.Staff, one.Node, one.Cover, one.Kind, one.Large) == (other.Industry, other.Staff, other.Node, other.Cover, other.Kind, other.Large)
         && one.Declared.Order(Order).SequenceEqual(other.Declared.Order(Order));
 
     private static readonly Comparer<RosterDeclared> Order = Comparer<RosterDeclared>.Create(static (one, other) =>

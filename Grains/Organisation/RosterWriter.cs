@@ -40,7 +40,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     private static readonly BulkTable Memberships = new("membership", "member, node, since");
     private static readonly BulkTable Offices = new("office", "member, node, role, since");
     private static readonly BulkTable Credentials = new("credential", "member, hash, must_change, failures");
-    private static readonly BulkTable Enterprises = new("enterprise", "id, name, region, industry, staff, state, node, cover, registered_at");
+    private static readonly BulkTable Enterprises = new("enterprise", "id, name, region, industry, staff, state, node, cover, registered_at, kind, large");
     private static readonly BulkTable EnterpriseChanges = new("enterprise_change", "enterprise, version, at, cause, actor, name, node");
     private static readonly BulkTable Declared = new("enterprise_member", "id, enterprise, name, category, at");
 
@@ -99,7 +99,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     var version = await EnterAsync(plan, transaction, cancellation);
                     await Write("offices", Offices, plan.Offices, office => [office.Member, office.Node, Names.Of(office.Role), now]);
                     await Write("enterprises", Enterprises, plan.Enterprises, one =>
-                        [one.Id, one.Name, one.Region, one.Industry, (long)one.Staff, "Active", one.Node, Names.Of(one.Cover), now]);
+                        [one.Id, one.Name, one.Region, one.Industry, (long)one.Staff, "Active", one.Node, Names.Of(one.Cover), now, Names.Of(one.Kind), one.Large ? 1L : 0L]);
                     await Write("enterprises", EnterpriseChanges, plan.Enterprises, one =>
                         [one.Id, version, now, "registered", act.Actor, one.Name, one.Node]);
                     await Write("enterprises", Declared, declared, one =>

@@ -30,7 +30,8 @@ public sealed record StandingChange(
     string Source,
     string Actor) : RelationWrite
 {
-    // The change is noted first, while the row still says what was; into a dissolved node nobody goes.
+    // The change is noted first, while the row still says what was; into a dissolved node nobody goes. A relation has been
+    // in a pocket since its letter was issued.
     internal override IEnumerable<RowWrite> Rows() => new Changes()
         .Must($"""
             insert into organisation_change (at, kind, subject, version, cause, source, actor,
@@ -46,7 +47,10 @@ public sealed record StandingChange(
             where not exists (select 1 from membership where member = {Member} and kind = 'Home' and until is null)
             """)
         .Must($"""
-            update member set node = {Node}, category = {Category}, relation = {Relation}, version = version + 1
+            update member set node = {Node}, category = {Category}, relation = {Relation}, version = version + 1,
+                away_since = case when relation in ('TemporaryLetter', 'Pocket', 'Unknown') then away_since
+                    when {Relation} in ('TemporaryLetter', 'Pocket', 'Unknown') then coalesce(
+                        (select max(t.issued_at) from transfer t where t.member = {Member} and t.issued_at is not null and t.received_at is null), {At}) end
             where id = {Member} and version = {Version}
             """)
         .Rows;

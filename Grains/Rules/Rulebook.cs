@@ -703,6 +703,17 @@ public static class Rulebook
     // Duties, and members who were not seen
 
     // Coverage, pocket members and instructors
+    public static readonly Refusal CoveragePolicyValues = new("coverage.policy-values", "每人联系 1 至 100 家，每类至少 0 至 10 家，群团组织计 0 至 60 个月，并写明依据（500 字以内）。", "Choose 1 to 100 enterprises a person, 0 to 10 ties of each kind and 0 to 60 months, and name the source in at most 500 characters.", 400);
+    public static readonly Refusal CoveragePolicyChanged = new("coverage.policy-changed", "刚才已有人修改了规则，请刷新后再看。", "Somebody has just changed the policy. Please reload.");
+    public static readonly Refusal MassFounded = new("mass.founded", "请选择工会、共青团或妇联，成立日期不能晚于今天。", "Choose a union, youth league or women’s federation, founded no later than today.", 400);
+    public static readonly Refusal MassEntered = new("mass.entered", "这家企业已经登记了这类组织。日期有误的，请先撤回再登记。", "The enterprise has one of this kind already. If its date is wrong, withdraw it first.");
+    public static readonly Refusal PocketSoon = new("pocket.soon", "30 天内已有人邀请或寻访过这位党员，名单上写着是谁。每 30 天最多一次。", "Somebody has invited or visited this member in the last 30 days; the list says who. Once in 30 days is the limit.");
+    public static readonly Refusal TiePost = new("tie.post", "请选择你所管组织里在任的指导员或委员。", "Choose a serving instructor or committee member of an organisation whose files you keep.", 400);
+    public static readonly Refusal TieHeld = new("tie.held", "这位同志已经在联系这家企业。", "This person looks after the enterprise already.");
+    public static readonly Refusal TieOffer = new("tie.offer", "这家企业现在不需要你接手：已有人接手，或附近有人联系得更少。", "This enterprise is not offered to you now: somebody has taken it over, or has fewer than you.");
+    public static readonly Refusal VisitOver = new("visit.over", "只能撤回本期的走访。", "Only a visit of the running period can be withdrawn.");
+    public static readonly Refusal WorkerMember = new("worker.member", "请选择你所管组织里的党员。", "Choose a Party member of an organisation whose files you keep.", 400);
+    public static readonly Refusal WorkerPlaced = new("worker.placed", "这位同志已在一处任专职，请先在那里结束。", "This person works full time in one place already. End that first.");
 
     // Reports, bulletins and results
     public static readonly Refusal PutOffDays = new("desk.put-off-days", "最多暂缓 7 天。", "A line can be put off for 7 days at most.", 400);

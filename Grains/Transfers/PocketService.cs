@@ -1,9 +1,12 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Coverage;
 using Grains.Members;
 using Grains.Organisation;
+using Grains.Pockets;
 using Grains.Rules;
+using Grains.Statistics;
 using Grains.Text;
 using Grains.Time;
 using Storage;
@@ -13,10 +16,13 @@ namespace Grains.Transfers;
 
 /// <summary>Somebody whose relation is not registered here.</summary>
 /// <param name="Member">Absent, as the name is, where the reader may not know who it is.</param>
-/// <param name="Since">From the home membership or the letter, whichever is earlier.</param>
+/// <param name="Since">When the relation stopped being registered, or the member came onto a roster without it.</param>
+/// <param name="InBranch">Otherwise an invitation has to name a branch.</param>
+/// <param name="Namesake">Perhaps one person with somebody of the same name and phone.</param>
 [method: ExplicitConstructor]
 public sealed record PocketLine(
-    string? Member, string? Name, Category Category, Relation Relation, string NodeName, [property: JsonIgnore] string Path, DateTimeOffset Since)
+    string? Member, string? Name, Category Category, Relation Relation, string NodeName, [property: JsonIgnore] string Path, DateTimeOffset Since,
+    bool InBranch, bool Namesake)
 {
     public int Days { get; init; }
     /// <summary>The running or expired case, where the reader may open it.</summary>
@@ -29,6 +35,14 @@ public sealed record PocketLine(
     /// <summary>How often somebody went to see the member, and when last.</summary>
     public long Sought { get; init; }
     public DateTimeOffset? SoughtAt { get; init; }
+    /// <summary>Who that was, and in which way.</summary>
+    public string? SoughtBy { get; init; }
+    public OutreachWay? Way { get; init; }
+    /// <summary>Before this moment nobody may invite or visit the member again; absent once it has passed.</summary>
+    public DateTimeOffset? RestsUntil { get; init; }
+    /// <summary>What the member said to the latest invitation, and the place that they named.</summary>
+    public InvitationAnswer? Answer { get; init; }
+    public string? AnswerPlace { get; init; }
 }
 
 /// <summary>A page of them, longest first; <paramref name="Next"/> is the <c>after</c> of the next page, absent at the end.</summary>
@@ -53,13 +67,16 @@ public sealed record PocketLetter(
 /// <param name="LongAway">Those of these who have been here for six months and longer.</param>
 /// <param name="Converted">Members who became registered by a transfer.</param>
 public sealed record PocketFigures(
-    int[] Counts, long Visits, long Returned, IReadOnlyDictionary<Relation, long> Elsewhere, long NeverStarted, long LongAway, long Converted);
+    int[] Counts, long Visits, long Returned, IReadOnlyDictionary<Relation, long> Elsewhere, long NeverStarted, long LongAway, long Converted,
+    Ratio FoundAgain, DateTimeOffset At);
 
 /// <summary>
 /// Party members whose relation is not registered (B5): the letter is in a pocket, temporary, or nobody knows where it is.
 /// With them the letters that the hub issued, and the outreach.
 /// </summary>
-public sealed class PocketService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, PrivacyService privacy) : IFeature
+public sealed class PocketService(
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, PrivacyService privacy, TransferQueries transfers, FoundAgain found, WideTotals totals)
+    : IFeature
 {
     public const int PageSize = 50;
     public static readonly Relation[] Relations = [Relation.Pocket, Relation.TemporaryLetter, Relation.Unknown];
@@ -78,19 +95,29 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
         }
 
         var note = PlainText.Clean(asked.Note);
-        return asked.Way is not { } way || !Enum.IsDefined(way) ? Rulebook.Invalid
+        return asked.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
             : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
             : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation) ? Rulebook.TransferPocket
+            : await transfers.WasSoughtLately(member, now) ? Rulebook.PocketSoon
             : new Changes()
                 .Must(Sought(by, asked.RequestId!, way, note, null, member, node.Id, now))
                 .Audit(TransferActions.Sought, member, $"{standing.Relation}");
     });
 
     /// <param name="transfer">Null where no case is open.</param>
-    internal static Sql Sought(Actor by, string request, OutreachWay way, string note, string? transfer, string member, string node, DateTimeOffset at) => $"""
-        insert into outreach (id, transfer, member, node, way, note, made_by, made_by_name, at)
-        values ({by.Member + "/" + request}, {transfer}, {member}, {node}, {way}, {note}, {by.Member}, {by.Name}, {at})
+    public static Sql Sought(Actor by, string request, OutreachWay way, string note, string? transfer, string member, string node, DateTimeOffset at, string? target = null) => $"""
+        insert into outreach (id, transfer, member, node, way, note, made_by, made_by_name, at, counts_until, target)
+        select {by.Member + "/" + request}, {transfer}, {member}, {node}, {way}, {note}, {by.Member}, {by.Name}, {at}, {at.AddMonths(TransferLimits.FoundWithinMonths)}, {target}
+        where not exists ({SoughtLately(member, at)})
         """;
+
+    internal static Sql SoughtLately(string member, DateTimeOffset now) =>
+        $"select 1 from outreach where member = {member} and at > {now.AddDays(-TransferLimits.SoughtEveryDays)}";
+
+    /// <summary>Of a member <c>m</c>. The relations stand as in the index of these members.</summary>
+    internal static Sql IsAway => $"m.relation in ('TemporaryLetter', 'Pocket', 'Unknown') and m.category in ('Full', 'Probationary', 'Disciplined')";
+
+    internal static Sql WasListed(Sql at) => $"{IsAway} and coalesce(m.away_since, m.created_at) <= {at}";
 
     /// <summary>A page of the subtree, as the reader may see it.</summary>
     /// <param name="relation">Null: all three.</param>
@@ -100,15 +127,19 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
         var cut = after?.IndexOf('_', StringComparison.Ordinal) ?? -1;
         var since = cut > 0 && long.TryParse(after.AsSpan(0, cut), NumberStyles.None, CultureInfo.InvariantCulture, out var ms) ? ms : 0;
         var (name, last) = ($"{relation}", after?[(cut + 1)..] ?? "");
+        // A large subtree is read along the index of those who are away, which ends with the page; a small one by its rosters.
+        var order = await totals.IsWide(path, cancellation) ? (Sql)$"member m cross join node n" : $"node n cross join member m";
+        Sql away = $"coalesce(m.away_since, m.created_at)";
         var people = await database.Query<PocketLine>($"""
-            {Away(path)}
-            select member, name, category, relation, node_name, path, since from (
-                select a.member, a.name, a.category, a.relation, a.node_name, a.path, case when l.issued_at < a.since then l.issued_at else a.since end as since
-                from away a left join transfer l on l.member = a.member and l.issued_at is not null and l.received_at is null and not exists (
-                    select 1 from transfer e where e.member = l.member and e.issued_at is not null and e.received_at is null and e.issued_at < l.issued_at)
-                where {name} = '' or a.relation = {name}) people
-            where since > {since} or (since = {since} and member > {last})
-            order by since, member limit {count}
+            select m.id as member, m.name, m.category, m.relation, m.node_name, m.path, m.since, m.in_branch,
+                case when exists (select 1 {Namesakes.Others(path)}) then 1 else 0 end as namesake
+            from (
+                select m.id, m.name, m.phone, m.category, m.relation, n.name as node_name, n.path, {away} as since,
+                    case when n.kind in ('Branch', 'JointBranch', 'Group') then 1 else 0 end as in_branch
+                from {order} where n.id = m.node and {Subtree.Below(path)} and {IsAway} and ({name} = '' or m.relation = {name})
+                    and {away} >= {since} and ({away} > {since} or m.id > {last})
+                order by {away}, m.id limit {count}) m
+            order by m.since, m.id
             """, cancellation);
         if (people.Count == 0)
         {
@@ -124,8 +155,8 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
             where x.member in {members} and t.submitted_at is not null and (x.running = 1 or t.state = 'Expired') order by t.opened_at desc
             """, cancellation)).ToLookup(static row => row.Member);
         var visits = (await database.Query<VisitRow>(
-            $"select member, count(*) as sought, max(at) as sought_at from outreach where member in {members} group by member", cancellation))
-            .ToDictionary(static row => row.Member);
+            $"select member, at, made_by_name, way, answer, note from outreach where member in {members} order by at desc", cancellation))
+            .ToLookup(static row => row.Member);
         return new PocketPage([.. people.Select(View)], people.Count == count ? $"{people[^1].Since.Ms()}_{people[^1].Member}" : null);
 
         PocketLine View(PocketLine person)
@@ -133,16 +164,19 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
             var line = person with { Days = DaysOf(person.Since, now) };
             if (!Shows(reader, person.Member!, person.Path, chosen))
             {
-                return line with { Member = null, Name = null };
+                return line with { Member = null, Name = null, Namesake = false };
             }
 
             var it = cases[person.Member!].FirstOrDefault();
-            var visit = visits.GetValueOrDefault(person.Member!);
+            var sought = visits[person.Member!].ToList();
+            var (visit, invitation) = (sought.FirstOrDefault(), sought.Find(static row => row.Way == OutreachWay.Invitation));
+            var rests = visit?.At.AddDays(TransferLimits.SoughtEveryDays);
             var opens = new[] { it?.SourcePath, it?.TargetPath }.OfType<string>().Any(path => TransferRights.Covers(reader, path));
             return line with
             {
                 Transfer = opens ? it!.Id : null, State = it?.State, LetterNumber = it?.LetterNumber, IssuedAt = it?.IssuedAt, LetterUntil = it?.LetterUntil,
-                Sought = visit?.Sought ?? 0, SoughtAt = visit?.SoughtAt,
+                Sought = sought.Count, SoughtAt = visit?.At, SoughtBy = visit?.MadeByName, Way = visit?.Way, RestsUntil = rests > now ? rests : null,
+                Answer = invitation?.Answer, AnswerPlace = invitation?.Note is { Length: > 0 } place ? place : null,
             };
         }
     }
@@ -193,16 +227,14 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
             """, cancellation);
         return new PocketFigures(
             counts, sums!.Visits, sums.Returned, elsewhere.ToDictionary(static row => row.Relation, static row => row.People),
-            elsewhere.Sum(static row => row.Never), elsewhere.Sum(static row => row.LongAway), sums.Converted);
+            elsewhere.Sum(static row => row.Never), elsewhere.Sum(static row => row.LongAway), sums.Converted, await found.Ever(path), now);
     }
 
     /// <summary>Members of a subtree whose relation is elsewhere, as the statistics count them.</summary>
     private static Sql Away(string path) => $"""
         with away as (
-            select m.id as member, m.name, m.category, m.relation, n.name as node_name, n.path, h.since
-            from node n join member m on m.node = n.id join membership h on h.member = m.id and h.kind = 'Home' and h.until is null
-            where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null
-                and m.category in ('Full', 'Probationary', 'Disciplined') and m.relation in ('TemporaryLetter', 'Pocket', 'Unknown'))
+            select m.id as member, m.relation, coalesce(m.away_since, m.created_at) as since
+            from node n cross join member m where {Subtree.Below(path)} and m.node = n.id and {IsAway})
         """;
 
     // An expired letter stays on the list until its member begins anew.
@@ -225,7 +257,7 @@ public sealed class PocketService(CommandRunner commands, HubDatabase database, 
         DateTimeOffset? LetterUntil);
 
     [method: ExplicitConstructor]
-    private sealed record VisitRow(string Member, long Sought, DateTimeOffset SoughtAt);
+    private sealed record VisitRow(string Member, DateTimeOffset At, string MadeByName, OutreachWay Way, InvitationAnswer? Answer, string Note);
 
     [method: ExplicitConstructor]
     private sealed record ElsewhereRow(Relation Relation, long People, long Never, long LongAway);

@@ -75,6 +75,8 @@ public enum OutreachWay
     /// <summary>电话</summary>
     Call,
     Message,
+    /// <summary>请他转入: only the hub records this one.</summary>
+    Invitation,
 }
 
 /// <summary>A transfer of a relation: a member's, or that of a whole unit.</summary>
@@ -226,6 +228,10 @@ public static class TransferLimits
     public const int LetterDays = 90;
     /// <summary>After so many days without an end a case returns to the source.</summary>
     public const int ExpiryDays = 90;
+    /// <summary>A member gets at most one invitation or visit in so many days.</summary>
+    public const int SoughtEveryDays = 30;
+    /// <summary>Who is registered within so many months of one was found again.</summary>
+    public const int FoundWithinMonths = 12;
     /// <summary>Members whom one case moves at most: they change in one transaction.</summary>
     public const int UnitMost = 2_000;
 }

@@ -106,6 +106,9 @@ public sealed class TransferQueries(HubDatabase database, IOrganisationStore org
         order by n.name, n.id limit {count}
         """, cancellation);
 
+    /// <summary>Whether anybody has invited or visited the member too recently for another to do so.</summary>
+    internal async Task<bool> WasSoughtLately(string member, DateTimeOffset now) => await database.First<long?>(PocketService.SoughtLately(member, now)) is not null;
+
     /// <summary>The running case that names the member; null where there is none.</summary>
     public Task<string?> RunningOf(string member) => database.First<string>($"select transfer from transfer_member where member = {member} and running = 1");
 

@@ -168,7 +168,7 @@ internal sealed class TransferRules(
     private Changes Reach(Actor by, OutreachWay way, string note, string request)
     {
         var pocket = it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
-        return !Enum.IsDefined(way) || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
+        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
             : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice) ? Rulebook.TransferHands
             : !pocket || it.Member is null ? Rulebook.TransferPocket
             : Save(it, by, ("sought", it.State, "", note)).Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));

@@ -136,9 +136,17 @@ public sealed class TransferService(
     });
 
     public Task<Refusal?> Do(Actor by, string id, TransferCommand asked) => commands.Run(by.Member, asked.RequestId, $"{id}/{asked.GetType().Name}", async now =>
-        await queries.Find(id) is not { } it ? Rulebook.NotFound
-        : asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
-        : (await Rules(it, now)).Decide(by, asked));
+    {
+        if (await queries.Find(id) is not { } it)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var changes = (await Rules(it, now)).Decide(by, asked);
+        return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
+            : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? Rulebook.PocketSoon
+            : changes;
+    });
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

@@ -1,6 +1,7 @@
 using Grains.Coverage;
 using Grains.Rules;
 using Grains.Statistics;
+using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -15,6 +16,8 @@ public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
+        api.MapGet("/coverage/policy", Policy);
+        api.MapPost("/coverage/policy", async (SetCoveragePolicy asked, Acting by, CoveragePolicies policies) => Answers.Done(await policies.Set(by, asked)));
         api.MapGet("/nodes/{id}/targets", Targets);
         api.MapPost("/nodes/{id}/targets", async (string id, SetTarget asked, Acting by, CoverageService coverage) =>
             Answers.Done(await coverage.Set(by, id, asked)));
@@ -27,6 +30,13 @@ public sealed class CoverageRoutes : IRoutes
             Answers.Done(await coverage.Review(by, id, asked)));
         api.MapPost("/nodes/{id}/demonstrations/revoke", async (string id, RevokeUnit asked, Acting by, CoverageService coverage) =>
             Answers.Done(await coverage.Revoke(by, id, asked)));
+    }
+
+    private static async Task<Answer<CoveragePolicyView>> Policy(Acting by, CoverageDoor door, CoveragePolicies policies, HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)
+    {
+        var (top, refusal) = await door.Figures(by, null, cancellation);
+        return top is null ? refusal! : new CoveragePolicyView(
+            (await policies.On(top.Path, calendar.DateOf(clock.Now()), cancellation)).Version, await policies.Versions(top.Path, cancellation), Rights.AskPolicy(by) is null);
     }
 
     private static async Task<Answer<CoverageTargets>> Targets(
@@ -42,3 +52,6 @@ public sealed class CoverageRoutes : IRoutes
             ? await coverage.Demonstrations(place.Actor, place.Node, cancellation)
             : Rulebook.NotFound;
 }
+
+/// <summary>The versions, the latest first; <paramref name="InForce"/> names the one that applies today.</summary>
+public sealed record CoveragePolicyView(int InForce, CoveragePolicy[] Versions, bool MaySet);

@@ -18,7 +18,7 @@ public static class RollTable
 
     public static readonly string[] NodeHeader = ["组织路径", "组织类别", "地区代码", "条线上级"];
 
-    public static readonly string[] EnterpriseHeader = ["组织路径", "企业名称", "行业", "所在地区", "职工人数", "覆盖方式", "申报党员"];
+    public static readonly string[] EnterpriseHeader = ["组织路径", "企业名称", "行业", "所在地区", "职工人数", "覆盖方式", "申报党员", "单位类型", "规模以上"];
 
     private static readonly string[] Header = ["组织路径", "姓名", "类别", "手机", "入党日期", "组织关系", "职务"];
 
@@ -35,6 +35,7 @@ public static class RollTable
     [
         PathOf(enterprise.Path, nodes), enterprise.Name, enterprise.Industry, enterprise.Region,
         enterprise.Staff == 0 ? "" : (int)enterprise.Staff, EnterpriseWords.Of(enterprise.Cover), EnterpriseWords.Of(declared),
+        EnterpriseWords.Of(enterprise.Kind), enterprise.Large ? "是" : "",
     ];
 
     /// <param name="guarded">The number is led by an apostrophe, so that spreadsheets do not round it out of a text file.</param>
@@ -55,7 +56,7 @@ public static class RollTable
     public static readonly object[] NodeExample = ["示例集团党委/研发党支部", "党支部", "110108", ""];
 
     public static readonly object[] EnterpriseExample =
-        ["示例集团党委/研发党支部", "示例科技有限公司", "软件", "海淀区", 120, "区域兜底", "李小红(正式党员)、周青(预备党员)"];
+        ["示例集团党委/研发党支部", "示例科技有限公司", "软件", "海淀区", 120, "区域兜底", "李小红(正式党员)、周青(预备党员)", "非公企业", "是"];
 
     public static readonly object[] PersonExample =
         ["示例集团党委/研发党支部", "王小明", "正式党员", "13800000000", "2016-07-01", "在册", "书记"];

@@ -1,4 +1,5 @@
 using Grains.Enterprises;
+using Grains.Instructors;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
@@ -28,6 +29,7 @@ public sealed class EnterpriseRoutes : IRoutes
         enterprise.MapPost("/withdraw", (string id, WithdrawMember asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.Withdraw(by, id, asked)));
         enterprise.MapPost("/seat", (string id, GrantSeat asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.Seat(by, id, asked)));
         enterprise.MapPost("/end-seat", (string id, EndSeat asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.EndSeat(by, id, asked)));
+        enterprise.MapPost("/mass", async (string id, SetMassOrganisation asked, Acting by, MassOrganisations masses) => Answers.Done(await masses.Set(by, id, asked)));
         enterprise.MapPost("/end", (string id, EndEnterprise asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.End(by, id, asked)));
     }
 
@@ -58,9 +60,11 @@ public sealed class EnterpriseRoutes : IRoutes
     }
 
     private static async Task<Answer<EnterprisePageView>> Read(
-        string id, Acting by, EnterpriseRegistry enterprises, Looks looks, IOptions<UnitPolicy> policy, CancellationToken cancellation)
+        string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, MassOrganisations masses, Looks looks, IOptions<UnitPolicy> policy, CancellationToken cancellation)
     {
-        if (await enterprises.One(id, cancellation) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath))
+        var tied = await ties.OfEnterprises([id], cancellation);
+        if (await enterprises.One(id, cancellation) is not { } enterprise
+            || !(Rights.IsOfficerOf(by, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == by.Actor.Member)))
         {
             return Rulebook.NotFound;
         }
@@ -70,12 +74,15 @@ public sealed class EnterpriseRoutes : IRoutes
             return refusal;
         }
 
+        // Instructors see their enterprises, not the members.
+        var named = Rights.IsOfficerOf(by.Actor with { Offices = Array.FindAll(by.Actor.Offices, static it => it.Role != Role.Instructor) }, enterprise.NodePath);
         return new EnterprisePageView(
             enterprise,
-            await enterprises.Declared(id, cancellation),
+            named ? await enterprises.Declared(id, cancellation) : [],
             UnitSuggestion.For(await enterprises.Facts(enterprise, cancellation), policy.Value),
             await enterprises.Changes(id, cancellation),
-            enterprise.State == EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null);
+            enterprise.State == EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null,
+            named, tied, await ties.Visits(id, cancellation), await masses.Of(id, cancellation));
     }
 
     private static bool Choice<T>(string? word, out T? choice) where T : struct, Enum
@@ -90,4 +97,5 @@ public sealed record EnterprisesView(IReadOnlyList<Enterprise> Enterprises, Page
 
 /// <summary>An enterprise with its declared people, what the rules suggest, and what happened to it.</summary>
 public sealed record EnterprisePageView(
-    Enterprise Enterprise, IReadOnlyList<DeclaredMember> Declared, UnitSuggestion Suggestion, IReadOnlyList<EnterpriseChange> Changes, bool MayChange);
+    Enterprise Enterprise, IReadOnlyList<DeclaredMember> Declared, UnitSuggestion Suggestion, IReadOnlyList<EnterpriseChange> Changes, bool MayChange,
+    bool MayName, IReadOnlyList<Tie> Ties, IReadOnlyList<EnterpriseVisit> Visits, IReadOnlyList<MassOrganisation> MassOrganisations);

@@ -6,6 +6,7 @@ using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
 using Grains.Plans;
+using Grains.Pockets;
 using Grains.Rules;
 using Grains.Suggestions;
 using Grains.Time;
@@ -28,7 +29,7 @@ public sealed class NoticeRoutes : IRoutes
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
     NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
-    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TimeProvider clock) : IFeature
+    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, Invitations invitations, TimeProvider clock) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
@@ -64,6 +65,8 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.ProposalAnswered, $"{it.Gathering}/{it.Id}", "", "", it.DecidedAt!.Value) { Title = it.Title }),
             .. (await elections.Of(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Election, it.Subject, it.Node, it.NodeName, it.At) { Election = it.News }),
+            .. (by.Relation == Relation.Registered ? null : await invitations.Open(member, clock.Now(), cancellation)) is { Answer: null } invitation && invitation.At > since
+                ? [new NoticeView(NoticeKind.TransferInvitation, invitation.Transfer, "", "", invitation.At) { Title = invitation.TargetName }] : Array.Empty<NoticeView>(),
             .. (await notices.AccountChanges(member, since, cancellation)).Select(static it =>
                 new NoticeView(KindOf(it), $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.FactorDue(member, cancellation)).Select(static due =>
@@ -150,6 +153,8 @@ public enum NoticeKind
     Election,
     /// <summary>The member's transfer came to an end, or a paper of it is wanted anew.</summary>
     Transfer,
+    /// <summary>The branch asks the member to transfer in.</summary>
+    TransferInvitation,
     /// <summary>A census waits for the member's answer.</summary>
     Census,
     /// <summary>A consultation has waited for the officer beyond the limit.</summary>

@@ -1,5 +1,7 @@
+using Grains.Coverage;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Statistics;
 using Grains.Time;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
@@ -25,7 +27,7 @@ public sealed class PocketRoutes : IRoutes
     }
 
     private static async Task<Answer<PocketView>> Read(
-        Acting by, PocketDoor door, PocketService pockets, TimeProvider clock, string? node, CancellationToken cancellation)
+        Acting by, PocketDoor door, PocketService pockets, WideTotals totals, TimeProvider clock, string? node, CancellationToken cancellation)
     {
         var (top, refusal) = await door.Open(by, node, "", cancellation);
         if (top is null)
@@ -34,13 +36,13 @@ public sealed class PocketRoutes : IRoutes
         }
 
         var now = clock.Now();
-        var figures = await pockets.Figures(top.Path, now, cancellation);
+        var figures = await totals.Of(top.Path, at => pockets.Figures(top.Path, at), cancellation);
         var people = await pockets.People(by, top.Path, null, null, now, cancellation: cancellation);
         return new PocketView(
-            top.Id, top.Name, now, PocketService.LetterDays, figures.Counts, figures.Visits, figures.Returned, figures.NeverStarted, figures.LongAway,
+            top.Id, top.Name, figures.At, PocketService.LetterDays, figures.Counts, figures.Visits, figures.Returned, figures.NeverStarted, figures.LongAway,
             figures.Elsewhere.Values.Sum(), figures.Converted,
             [.. PocketService.Relations.Select(relation => new PocketRelationView(relation, figures.Elsewhere.GetValueOrDefault(relation)))],
-            await pockets.Letters(by, top.Path, now, cancellation), people.Lines, people.Next);
+            await pockets.Letters(by, top.Path, now, cancellation), people.Lines, people.Next, figures.FoundAgain);
     }
 
     private static async Task<Answer<PocketPage>> People(
@@ -80,4 +82,4 @@ public sealed record PocketRelationView(Relation Relation, long People);
 /// <summary>A subtree's members whose relation is not registered: its figures, the letters that the hub issued, and the first page of them.</summary>
 public sealed record PocketView(
     string Node, string NodeName, DateTimeOffset At, int[] Days, int[] Counts, long Visits, long Returned, long NeverStarted, long LongAway, long Elsewhere,
-    long Converted, PocketRelationView[] Relations, PocketLetter[] Letters, PocketLine[] Lines, string? Next);
+    long Converted, PocketRelationView[] Relations, PocketLetter[] Letters, PocketLine[] Lines, string? Next, Ratio FoundAgain);

@@ -1,5 +1,6 @@
 using Grains.Cards;
 using Grains.Organisation;
+using Grains.Pockets;
 using Grains.Rules;
 using Grains.Time;
 using Grains.Transfers;
@@ -95,7 +96,7 @@ public sealed class TransferRoutes : IRoutes
 }
 
 /// <summary>A member's transfers and activity cards.</summary>
-public sealed class OwnTransfers(TransferQueries transfers, CardService cards, IOrganisationStore organisation, TimeProvider clock) : IFeature
+public sealed class OwnTransfers(TransferQueries transfers, CardService cards, Invitations invitations, IOrganisationStore organisation, TimeProvider clock) : IFeature
 {
     /// <summary>A stay that ends within so many days is long enough to propose a transfer.</summary>
     private const int ProposeDays = 14;
@@ -111,7 +112,8 @@ public sealed class OwnTransfers(TransferQueries transfers, CardService cards, I
             : null;
         return new OwnTransfersView(
             actor.Node, (await organisation.Node(actor.Node, cancellation))?.Name ?? "", actor.Relation == Relation.Registered, own, [.. held.Reverse()],
-            stay is null ? null : new TransferTarget(stay.Host, stay.HostName, NodeKind.Branch, null));
+            stay is null ? null : new TransferTarget(stay.Host, stay.HostName, NodeKind.Branch, null),
+            PocketService.Relations.Contains(actor.Relation) ? await invitations.Open(actor.Member, now, cancellation) : null);
     }
 }
 
@@ -144,7 +146,7 @@ public sealed record TransferPageView(
 }
 
 /// <summary>A member's own cases, latest first, and where the relation is now. <paramref name="Propose"/>: a host where the stay has become a long one.</summary>
-public sealed record OwnTransfersView(string Node, string NodeName, bool Registered, Transfer[] Transfers, Card[] Cards, TransferTarget? Propose);
+public sealed record OwnTransfersView(string Node, string NodeName, bool Registered, Transfer[] Transfers, Card[] Cards, TransferTarget? Propose, Invitation? Invitation);
 
 public sealed record DeskTransfersView(Transfer[] Transfers);
 
