@@ -10,11 +10,11 @@ namespace Grains.Enterprises;
 /// <summary>A new enterprise. The client chooses its id (<c>e-…</c>).</summary>
 /// <param name="Node">The regional node that covers it until it has something better.</param>
 public sealed record RegisterEnterprise(
-    string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node, [Optional] UnitKind? Kind, [Optional] bool? Large);
+    string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node, UnitKind? Kind = null, bool? Large = null);
 
 /// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
 public sealed record AmendEnterprise(
-    string? RequestId, string? Name, string? Region, string? Industry, int? Staff, [Optional] UnitKind? Kind, [Optional] bool? Large);
+    string? RequestId, string? Name, string? Region, string? Industry, int? Staff, UnitKind? Kind = null, bool? Large = null);
 
 /// <summary>Another node covers it: a joint branch, or a regional one. Its own is founded with <see cref="FoundNode"/>.</summary>
 public sealed record CoverEnterprise(string? RequestId, string? Node);
