@@ -1,3 +1,4 @@
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Points;

@@ -5,6 +5,7 @@ using Dapper;
 using Grains.Clock;
 using Grains.Desks;
 using Grains.Development;
+using Grains.Duties;
 using Grains.Gateways;
 using Grains.Minutes;
 using Grains.Months;
@@ -196,7 +197,7 @@ public sealed class CorrectionService(
             var id = $"k-{Guid.NewGuid():N}";
             string[] appealed = [.. before.Select(static it => it.Id)];
             string[] barred = [.. before.Select(static it => it.Barred), .. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}"), .. enteredBy];
-            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
+            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Then(Touch(asked.Field, about)).Must($"""
                 insert into correction (id, member, field, about, level, barred, was, wanted, reason, filed_at, due_at, state)
                 values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count}, {wanted}, {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
                 """);
@@ -226,7 +227,7 @@ public sealed class CorrectionService(
         commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
             await Find(id) is not { } found || found.MemberId != member ? Rulebook.NotFound
             : found.State != CorrectionState.Open ? Rulebook.CorrectionDecided
-            : Change(CorrectionActions.Withdraw, id, member, found.Node, id).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
+            : Change(CorrectionActions.Withdraw, id, member, found.Node, id).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
     public Task<Outcome> Decide(Actor by, string id, DecideCorrection asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Apply}", async now =>
@@ -270,7 +271,7 @@ public sealed class CorrectionService(
 
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
             var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}")
-                .Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
+                .Then(Touch(found.Field, found.About)).Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
             if (found.Field == CorrectionField.Attendance)
         {
             changes.May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
@@ -411,6 +412,8 @@ public sealed class CorrectionService(
 
     private static Changes Change(string action, string id, string member, string node, string detail) =>
         new Changes().Audit(action, member, detail).Answer(id).Tell(member, Notice, id).TellPage(node, Notice, id);
+
+    private static Changes Touch(CorrectionField field, string about) => field == CorrectionField.Attendance ? new Changes().TouchGathering(about) : new Changes();
 
     private static bool IsReason(string? text, bool needed)
     {

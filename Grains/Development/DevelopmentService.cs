@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Desks;
+using Grains.Duties;
 using Grains.Gateways;
 using Grains.Organisation;
 using Grains.Rules;
@@ -146,7 +147,7 @@ public sealed class DevelopmentService(
             return refusal;
         }
 
-        var changes = Notify(person).Write(new DevelopmentTaken(next, step, by, now)).Audit(DevelopmentActions.Step, member, $"{step.Step} version {next.Version}");
+        var changes = Notify(person).TouchDuties(person.Node, step.Day.Year).Write(new DevelopmentTaken(next, step, by, now)).Audit(DevelopmentActions.Step, member, $"{step.Step} version {next.Version}");
         // A new member is registered with the branch that admitted them.
         var relation = next.Stage == Category.Probationary ? Relation.Registered : standing.Relation;
         return next.Stage == standing.Category ? changes : changes

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Duties;
 using Grains.Funds;
 using Grains.Inbox;
 using Grains.Time;
@@ -60,6 +61,10 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
 
     internal static IEnumerable<DateOnly> Removed(DuesAccount account) => account.Stored.Keys.Where(it => !account.Months.ContainsKey(it));
 
+    /// <summary>The months that have changed, as they were and as they are: a month can move to another branch.</summary>
+    private static IEnumerable<DuesMonth> Touched(DuesAccount account) =>
+        Changed(account).Concat(account.Stored.Values.Where(it => account.Months.GetValueOrDefault(it.Month) != it));
+
     /// <summary>Writes what has changed, and fails if any of the accounts was changed by someone else meanwhile.</summary>
     internal static Changes Save(params IReadOnlyList<DuesAccount> accounts)
     {
@@ -70,7 +75,8 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
                 static it => $"{it.Member}, {it.Month}, {it.Node}, {it.Fen}, {it.Policy}, {it.FirstDue}, {it.Due}, {it.Paid}, {it.Receipt}", $"""
                 on conflict (member, month) do update set node = excluded.node, fen = excluded.fen, policy = excluded.policy,
                     first_due = excluded.first_due, due = excluded.due, paid = excluded.paid, receipt = excluded.receipt
-                """);
+                """)
+            .TouchDuties([.. accounts.SelectMany(Touched).Select(static it => (it.Node, (int?)it.Month.Year)).Distinct()]);
         foreach (var account in accounts)
         {
             var member = account.Payer.Id;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Grains.Duties;
 using Grains.Offices;
 using Grains.Rules;
 using Storage;
@@ -21,7 +22,7 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
             update election set stage = {next.Stage}, since = {next.Since}, version = version + 1, body = {Write(next with { Version = next.Version + 1 })}
             where id = {next.Id} and version = {next.Version}
             """)
-        .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+        .TouchDuties(next.Node).TellPage(next.Node, ElectionNotices.Changed, next.Id);
 
     internal async Task<Election?> Running(string node) => (await Where($"node = {node} and stage not in ('Confirmed', 'Cancelled')")).SingleOrDefault();
 

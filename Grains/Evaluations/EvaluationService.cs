@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Branches;
 using Grains.Clock;
+using Grains.Duties;
 using Grains.Elections;
 using Grains.Gateways;
 using Grains.Gatherings;
@@ -205,7 +206,7 @@ public sealed class EvaluationService(
 
     private static Changes Save(Evaluation next) => new Changes()
         .Must($"update evaluation set stage = {next.Stage}, review_ends_at = {next.ReviewEndsAt}, version = version + 1 where id = {next.Id} and version = {next.Version}")
-        .TellPage(next.Node, ElectionNotices.Changed, next.Id);
+        .TouchDuties(next.Node, next.Year).TellPage(next.Node, ElectionNotices.Changed, next.Id);
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

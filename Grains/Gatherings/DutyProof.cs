@@ -1,13 +1,9 @@
-using Dapper;
+using Grains.Duties;
 using Grains.Training;
 using Grains.VirtualBranches;
 using Storage;
 
 namespace Grains.Gatherings;
-
-/// <summary>应到 and 实到, of all Party members and of the registered ones.</summary>
-[method: ExplicitConstructor]
-public sealed record MeetingTurnout(int Expected, int Present, int RegisteredExpected, int RegisteredPresent);
 
 /// <summary>Whether a meeting proves duties of its organisation, and if not, what it lacks.</summary>
 /// <param name="Duties">The kinds of meeting that it counts as, by its own kind and its agenda.</param>

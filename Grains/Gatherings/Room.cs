@@ -1,3 +1,4 @@
+using Grains.Duties;
 using Grains.Inbox;
 using Grains.Minutes;
 using Grains.Organisation;
@@ -151,6 +152,7 @@ internal sealed partial class Room : ITalk
         EndLog(draft, by);
         Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = draft.At });
         draft.Add(Minutes = MinutesDraft.Write(this));
+        draft.Add(new GatheringTouched());
         RewardAttendance(draft);
         draft.News.Add(("closed", null));
     }
@@ -171,6 +173,7 @@ internal sealed partial class Room : ITalk
     public void Sign(Draft draft, MinutesVersion signed)
     {
         draft.Add(Minutes = signed);
+        draft.Add(new GatheringTouched());
         if (Terms.State == GatheringState.Closed)
         {
             Change(draft, Terms with { State = GatheringState.Signed });

@@ -342,7 +342,7 @@ public sealed partial class Dispatcher(
             ['s', '-', ..] => $"/study/{said}",
             ['t', '-', ..] => $"/transfer/{lines[0].Place}",
             var chat when Chat.Is(chat) => $"/chat/{said}",
-            Duties.Place => Duties.Path,
+            MorningDigest.Place => MorningDigest.Path,
             Alarm.Place => Alarm.Path,
             DuesAccounts.Place => DuesAccounts.Path,
             DuesDesk.Place => DuesDesk.Path,

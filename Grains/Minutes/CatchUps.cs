@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Plans;
 using Grains.Points;
@@ -104,7 +105,7 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
     {
         var changes = new Changes()
             .Must($"insert into catch_up (gathering, member, text, at) values ({charter.Id}, {member}, {text}, {now})")
-            .May($"delete from catch_up_opened where gathering = {charter.Id} and member = {member}");
+            .May($"delete from catch_up_opened where gathering = {charter.Id} and member = {member}").TouchGathering(charter.Id);
         return charter.Type.EarnsPoints() ? changes.Write(new MeetingAward(new Award(member, PointRules.CaughtUp, charter.Id, now))) : changes;
     }
 

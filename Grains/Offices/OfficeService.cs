@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Clock;
 using Grains.Desks;
+using Grains.Duties;
 using Grains.Gateways;
 using Grains.Inbox;
 using Grains.Organisation;
@@ -221,6 +222,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
 
     private static Changes Change(string action, string node, string holder, Role role) => new Changes()
         .Audit(action, holder, $"{node} {role}")
+        .TouchDuties(node)
         .Tell(holder, NoticeKinds.Me, holder)
         .TellPage(node, NoticeKinds.Offices, node)
         .TellDesk(node);

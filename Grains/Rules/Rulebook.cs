@@ -701,6 +701,11 @@ public static class Rulebook
     public static readonly Refusal SearchLong = new("search.long", "要找的内容最多 100 个字。", "Search for at most 100 characters.", 400);
 
     // Duties, and members who were not seen
+    public static readonly Refusal DutyPolicyVersion = new("duty.policy-version", "别人刚改过任务清单，请看过新的一版再改。", "Somebody has just changed the list of duties. Look at the new version first.", 409);
+    public static readonly Refusal DutyPolicySource = new("duty.policy-source", "请写明依据，最多 500 个字。", "Name the source, in at most 500 characters.", 400);
+    public static readonly Refusal DutyPolicyStart = new("duty.policy-start", "修改从某月 1 日起生效，最早下个月，最晚两年内。", "A change starts on the first of a month: next month at the earliest, and within two years.", 400);
+    public static readonly Refusal DutyPolicyFigures = new("duty.policy-figures", "时长 5 至 240 分钟，签署 1 至 30 天，比例 1 至 100，月数 1 至 24，且提醒不晚于待处理。", "Length: 5 to 240 minutes. Signing: 1 to 30 days. Share: 1 to 100. Months: 1 to 24, and the line comes no later than the case.", 400);
+    public static readonly Refusal DutyPolicyList = new("duty.policy-list", "清单有 1 至 30 项，名称 2 至 40 个字，不能重复；党费按月，换届按任期。", "The list has 1 to 30 duties, each with a name of its own of 2 to 40 characters. Dues go by the month, elections by the term.", 400);
 
     // Coverage, pocket members and instructors
     public static readonly Refusal CoveragePolicyValues = new("coverage.policy-values", "每人联系 1 至 100 家，每类至少 0 至 10 家，群团组织计 0 至 60 个月，并写明依据（500 字以内）。", "Choose 1 to 100 enterprises a person, 0 to 10 ties of each kind and 0 to 60 months, and name the source in at most 500 characters.", 400);

@@ -50,7 +50,7 @@ public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase data
             foreach (var member in above)
             {
                 changes.Tell(member, StudyService.Notice, item).May($"""
-                    insert into inbox (member, event, urgency, place, at, next_at) values ({member}, {"sign/" + item}, {Urgency.Soon}, {Duties.Place}, {now}, {now}) on conflict do nothing
+                    insert into inbox (member, event, urgency, place, at, next_at) values ({member}, {"sign/" + item}, {Urgency.Soon}, {MorningDigest.Place}, {now}, {now}) on conflict do nothing
                     """);
             }
 

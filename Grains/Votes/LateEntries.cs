@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Minutes;
 using Grains.Rules;
@@ -86,7 +87,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     private static Changes Store(Room room, IReadOnlyList<RosterLine> roster, string[] present)
     {
-        IRoomFact[] facts = [room.Terms, MinutesDraft.Write(room)];
+        IRoomFact[] facts = [room.Terms, MinutesDraft.Write(room), new GatheringTouched()];
         var changes = new Changes()
             .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Epoch))
             .Must($"update gathering set frozen = 1 where id = {room.Id}")

@@ -75,7 +75,7 @@ public sealed partial class PhoneTests
         }
         while (calendar.DateOf(hub.Clock.GetUtcNow()).DayOfWeek != DayOfWeek.Saturday);
         await Database.Execute($"delete from inbox");
-        var duties = hub.Services.GetRequiredService<Duties>();
+        var duties = hub.Services.GetRequiredService<MorningDigest>();
         Assert.False(await duties.Next());
 
         At("07:30");

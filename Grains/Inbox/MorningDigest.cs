@@ -10,7 +10,7 @@ namespace Grains.Inbox;
 /// On the morning of a working day, officers for whom something waits find a line of it in their inbox, which goes out at
 /// half past eight. Officers are checked in batches during the hour before; after a crash the check starts over.
 /// </summary>
-public sealed class Duties(
+public sealed class MorningDigest(
     HubDatabase database, IOrganisationStore organisation, IEnumerable<IDesk> features, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDueSource
 {
