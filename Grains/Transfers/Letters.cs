@@ -108,8 +108,8 @@ public sealed class Letters(
         return new(message switch
         {
             { Letter: { } letter } => await commands.Run(by.Member, asked.RequestId, $"{id}/arrive", now => Arrive(by, id, from, message.Case, letter, asked.Target, now)),
-            { Receipt.Accepted: true } when await queries.Find(id) is { State: > TransferState.Filed } =>
-                await commands.Run(by.Member, asked.RequestId, $"{id}/late", now => Overrule(by, id, now)),
+            { Receipt: { Accepted: true, Day: var day } } when await queries.Find(id) is { State: > TransferState.Filed } =>
+                await commands.Run(by.Member, asked.RequestId, $"{id}/late", now => Overrule(by, id, day, now)),
             { Receipt.Accepted: true } => await transfers.Do(by, id, new AdvanceTransfer(asked.RequestId, TransferState.InTransit, null, null)),
             _ => await transfers.Do(by, id, new ReturnTransfer(asked.RequestId, message.Receipt!.Why ?? $"{from.Name}未接收")),
         }, id);
@@ -123,11 +123,14 @@ public sealed class Letters(
 
     private Task<(string Partner, string Theirs)?> Addressed(string id) => database.First<(string, string)?>($"select partner, theirs from signed_letter where transfer = {id}");
 
-    private async Task<Changes> Overrule(Actor by, string id, DateTimeOffset now) =>
+    private async Task<Changes> Overrule(Actor by, string id, DateOnly accepted, DateTimeOffset now) =>
         await queries.Find(id) is not { State: > TransferState.Filed } it ? new Changes()
         : await queries.RunningOf(it.Member!) is not null ? Rulebook.TransferRunning
-        // Whoever has left or arrived since then is not sent away by an old receipt.
-        : await database.First<string>($"select id from transfer where member = {it.Member} and kind <> {TransferKind.Inside} and accepted_at >= {it.OpenedAt}") is not null ? Rulebook.TransferClosed
+        // Whoever has left already, or has come back on a later day, is not sent away by an old receipt.
+        : await database.First<string>($"""
+            select m.id from member m where m.id = {it.Member} and m.relation = {Relation.Registered} and not exists (
+                select 1 from transfer t where t.member = m.id and t.kind = {TransferKind.In} and t.accepted_at >= {calendar.At(accepted.AddDays(1), TimeOnly.MinValue)})
+            """) is null ? Rulebook.TransferClosed
         : (await transfers.Rules(it, now)).AcceptLate(by);
 
     private async Task<TransferLetter> LetterOf(Transfer it)

@@ -113,6 +113,24 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
         Assert.Equal(($"{Tenant.Branch} Registered", "x-outside Unknown"), (await StandingAsync(Target, moves.Number), await StandingAsync(Source, moves.Number)));
     }
 
+    [Theory]
+    [InlineData(0, HttpStatusCode.OK)]
+    [InlineData(1, HttpStatusCode.Conflict)]
+    public async Task A_late_receipt_counts_unless_the_member_has_come_back_on_a_later_day(int days, HttpStatusCode answer)
+    {
+        var moves = await Source.AddMemberAsync();
+        var (back, _) = await IssueAsync(moves);
+        await ReturnAsync(Source, Tenant.OfficerAbove, back);
+        var (id, letter) = await IssueAsync(moves);
+        await ReturnAsync(Source, Tenant.OfficerAbove, id);
+        var arrival = Case(await TakeAsync(Target, Tenant.OfficerAbove, letter));
+        await AdvanceAsync(Target, Tenant.Officer, arrival, "targetCommitteeReceived");
+        var accepted = await Database(Target).First<DateTimeOffset>($"select accepted_at from transfer where id = {arrival}");
+        await Database(Source).Execute($"update transfer set kind = 'In', accepted_at = {accepted.AddDays(days)} where id = {back}");
+
+        (await TakeAsync(Source, Tenant.OfficerAbove, (await LinkAsync(Target, Tenant.Officer, arrival))!)).Expect(answer);
+    }
+
     [Fact]
     public async Task A_letter_that_is_changed_or_expired_or_shown_to_another_installation_opens_no_case()
     {
