@@ -1,5 +1,6 @@
 using Grains.Dues;
 using Grains.Inbox;
+using Grains.Rules;
 using Storage;
 
 namespace Grains.Accounts;
@@ -8,7 +9,7 @@ namespace Grains.Accounts;
 internal static class Promotion
 {
     /// <summary>Part of the commit in which the member takes an office at this node.</summary>
-    public static Changes Of(string member, string node)
+    public static Changes Of(string member, string node, Role role)
     {
         // A 工号 or a phone may be the officer's own. What rests on it lets nobody in until the member has used the password.
         var entered = Identities.Doubt(member, Below($"entered_by", orBeside: true)).May($"""
@@ -17,7 +18,8 @@ internal static class Promotion
             """);
 
         // So may the password, where nobody has confirmed who used the officer's code. It takes a new code, which now comes from above.
-        var doubtful = Below(DuesLock.Issuer(member), orBeside: false);
+        // A post of work beside that officer opens nothing that they don't have; dues stay locked anyway.
+        var doubtful = Below(DuesLock.Issuer(member), orBeside: !Rights.IsPostOfWork(role));
         return entered
             .May($"update credential set must_change = 1, code_until = 0 where member = {member} and {doubtful}")
             .May($"update contact set vouches = 0, proven_until = null where member = {member} and {doubtful}")

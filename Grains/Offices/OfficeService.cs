@@ -61,7 +61,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
 
             var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
             return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
-                .Then(Accounts.Promotion.Of(holder.Member, node))
+                .Then(Accounts.Promotion.Of(holder.Member, node, asked.Role.Value))
                 .May(Expire(node, asked.Role.Value, now))
                 .Must($"""
                     insert into office (member, node, role, since, until, appointed_by, reason)
@@ -199,7 +199,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
 
         foreach (var (member, role) in incoming)
         {
-            changes.Then(Change(OfficeActions.Elected, node, member, role)).Then(Accounts.Promotion.Of(member, node)).May(Expire(node, role, now))
+            changes.Then(Change(OfficeActions.Elected, node, member, role)).Then(Accounts.Promotion.Of(member, node, role)).May(Expire(node, role, now))
                 .Must($"insert into office (member, node, role, since, until, election) values ({member}, {node}, {role}, {now}, {now.AddYears(years)}, {election})");
         }
 
