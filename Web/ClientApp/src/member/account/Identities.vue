@@ -23,7 +23,7 @@ const unlink = () =>
       <p v-if="data.staffNumber">{{ $t('account.staffNumber', { n: data.staffNumber }) }}</p>
       <template v-if="data.noPassword">
         <p>{{ $t('account.noPassword') }}</p>
-        <RouterLink class="button" to="/password?none" data-testid="first-password">{{
+        <RouterLink class="button" to="/password" data-testid="first-password">{{
           $t('account.setPassword')
         }}</RouterLink>
       </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRouter } from 'vue-router'
+import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -15,7 +16,12 @@ const busy = ref(false)
 const refusal = ref<Refusal>()
 const first = session.me?.mustChange === true
 /** Somebody whom the company has signed in has no password to type. */
-const none = 'none' in useRoute().query
+const none = ref(false)
+if (!first)
+  get('/api/me/identities').then(
+    (it) => (none.value = it.noPassword),
+    () => undefined,
+  )
 
 async function submit() {
   if (busy.value) return
