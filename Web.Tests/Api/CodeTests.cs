@@ -20,23 +20,26 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
 
     public Task DisposeAsync() => Task.CompletedTask;
 
-    [Fact]
-    public async Task A_code_that_a_branchs_officer_has_used_does_not_rise_with_the_member()
+    [Theory]
+    [InlineData(Tenant.Root)]
+    [InlineData(Tenant.Branch)]
+    public async Task A_code_that_a_branchs_officer_has_used_does_not_rise_with_the_member(string node)
     {
         const string Chosen = "lantern walnut harbour 47";
         var person = await hub.AddMemberAsync();
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         using var thief = hub.Anonymous();
-        var code = (await officer.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!;
-        await thief.SignInAsync(person.Number, code);
+        var given = (await officer.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json;
+        var code = given.GetProperty("code").GetString()!;
+        await thief.SignInAsync(given.GetProperty("number").GetString()!, code);
         (await thief.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(HttpStatusCode.NoContent);
         using var program = await thief.ProgramAsync("read");
         var key = (await thief.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK).Json.GetProperty("key").GetString()!;
         (await thief.PostAsync("/api/me/factors/app", $$"""{"code":"{{Grains.Accounts.Authenticator.Code(key, hub.Clock.GetUtcNow())}}"}""")).Expect(HttpStatusCode.OK);
 
         Assert.Null(await hub.Services.GetRequiredService<Grains.Offices.OfficeService>().Appoint(
-            await hub.ActorAsync(Tenant.OfficerAbove), Tenant.Root, new(Moves.Request(), person.Id, Grains.Rules.Role.Deputy, 3, "届中调整")));
+            await hub.ActorAsync(Tenant.OfficerAbove), node, new(Moves.Request(), person.Id, Grains.Rules.Role.Deputy, 3, "届中调整")));
 
         // At once, although this node still believes the session.
         (await thief.PostAsync($"/api/members/{Tenant.Spare.Id}/code")).Expect(HttpStatusCode.Unauthorized);

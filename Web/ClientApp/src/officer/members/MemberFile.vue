@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import FileSteps from '@/member/development/FileSteps.vue'
+import { spaced } from '@/shared/format/number'
 import { useFormat } from '@/shared/format/useFormat'
 import MemberAccount from './MemberAccount.vue'
 
@@ -17,10 +18,10 @@ const { t, term } = useFormat()
 const file = shallowRef<DevelopmentFile>()
 const refusal = ref<Refusal>()
 const asking = ref(false)
-const code = ref('')
+const given = shallowRef<{ code: string; number: string }>()
 
 const give = async () => {
-  code.value = (await giveCode(props.person.member)).code
+  given.value = await giveCode(props.person.member)
   asking.value = false
 }
 onMounted(async () => {
@@ -60,13 +61,14 @@ onMounted(async () => {
     <p>{{ t('members.code.check') }}</p>
     <p class="quiet">{{ t('members.code.effect') }}</p>
   </FormSheet>
-  <Sheet v-else-if="code" :title="t('members.code.of', { name: person.name })" @close="code = ''">
+  <Sheet v-else-if="given" :title="t('members.code.of', { name: person.name })" @close="given = undefined">
     <p class="code" data-testid="code">
-      <span v-for="part in code.split('-')" :key="part">{{ part }}</span>
+      <span v-for="part in given.code.split('-')" :key="part">{{ part }}</span>
     </p>
+    <p>{{ t('members.code.number', { number: spaced(given.number) }) }}</p>
     <p>{{ t('members.code.read') }}</p>
     <p class="quiet">{{ t('members.code.once') }}</p>
-    <button type="button" class="button primary wide" data-testid="code-done" @click="code = ''">
+    <button type="button" class="button primary wide" data-testid="code-done" @click="given = undefined">
       {{ t('members.code.done') }}
     </button>
   </Sheet>
