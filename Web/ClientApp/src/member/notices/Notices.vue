@@ -59,6 +59,7 @@ const links: typeof paths = {
   factorRemoved: () => '/me/account',
   noPassword: () => '/me/account',
   factorDue: () => '/me/account',
+  transferInvitation: () => '/transfer',
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',
 }

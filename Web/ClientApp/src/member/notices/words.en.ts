@@ -109,6 +109,7 @@ const words: typeof zh = {
   proposalAnswered: 'Your proposed item “{title}” has an answer',
   markAnswered: '{name} answered your objection to your attendance at “{title}”',
   transfer: 'There is news about your transfer to “{title}”',
+  transferInvitation: 'You are invited to transfer your membership to “{title}”',
   census: 'A question waits for your answer: “{title}”',
   late: 'The question “{title}” has waited for longer than the limit. Please answer it soon',
   term: 'Your term as {role} ended on {day}',

@@ -12,6 +12,7 @@ import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import CardRow from './CardRow.vue'
+import Invited from './Invited.vue'
 import { isClosed } from './stages'
 import TransferRow from './TransferRow.vue'
 
@@ -49,6 +50,12 @@ useNotice(['transfer', 'card'], load)
       <Loading v-else :rows="4" />
     </template>
     <template v-else>
+      <Invited
+        v-if="own.invitation"
+        :key="own.invitation.transfer"
+        :invitation="own.invitation"
+        @changed="load"
+      />
       <section class="card stack">
         <p>
           {{ t(own.registered ? 'transfer.here' : 'transfer.notRegistered', { name: own.nodeName }) }}
@@ -71,7 +78,13 @@ useNotice(['transfer', 'card'], load)
             </button>
           </div>
         </template>
-        <RouterLink v-if="!running" class="button primary" to="/transfer/new" data-testid="transfer-start">
+        <RouterLink
+          v-if="!running"
+          class="button"
+          :class="{ primary: !own.invitation }"
+          to="/transfer/new"
+          data-testid="transfer-start"
+        >
           <Icon name="plus" />{{ t('transfer.start') }}
         </RouterLink>
       </section>

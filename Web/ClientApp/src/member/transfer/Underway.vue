@@ -24,13 +24,21 @@ useSaved('transfers', () => running.value?.map(({ what, line }) => ({ what, line
 
 async function load() {
   const read = await readOwnTransfers().catch(() => undefined)
-  if (read?.transfers.length) await useWords(['transfer'])
+  if (read?.transfers.length || read?.invitation) await useWords(['transfer'])
   own.value = read
 }
 useLiveRead(['transfer'], load)
 </script>
 
 <template>
+  <ConcernRow
+    v-if="own?.invitation && !own.invitation.answer"
+    :what="t('transfer.invite.title', { name: own.invitation.targetName })"
+    :line="own.invitation.byName"
+    to="/transfer"
+    :act="t('transfer.look')"
+    data-testid="now-invitation"
+  />
   <ConcernRow
     v-for="it in running"
     :key="it.id"

@@ -1,6 +1,7 @@
 import { get, post } from '@/shared/api/http'
 import type {
   AdvanceTransfer,
+  AnswerInvitation,
   AskCard,
   BeginTransfer,
   BeginUnit,
@@ -67,6 +68,10 @@ export const readPocketPeople = (node: string, relation?: PocketRelation, after?
   get('/api/transfers/pocket/people', { node, relation, after })
 export const noteOutreach = (member: string, requestId: string, way: OutreachWay, note: string) =>
   post('/api/members/{id}/outreach', { requestId, way, note }, { id: member })
+export const invite = (member: string, requestId: string, target?: string) =>
+  post('/api/members/{id}/invitation', { requestId, target }, { id: member })
+export const answerInvitation = (id: string, asked: AnswerInvitation) =>
+  post('/api/me/invitations/{id}', asked, { id })
 export const previewUnit = (source: string, target: string) => get('/api/transfers/units', { source, target })
 export const beginUnit = (asked: BeginUnit) => post('/api/transfers/units', asked)
 

@@ -10,6 +10,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Care from '@/officer/coverage/Care.vue'
 import Declared from './Declared.vue'
 import EndSheet from './EndSheet.vue'
 import PersonForm from './PersonForm.vue'
@@ -66,6 +67,8 @@ const unseat = () => changeEnterprise(props.id, 'end-seat', { requestId: request
           <span class="tag" data-testid="enterprise-cover">{{
             t(`enterprise.cover.${enterprise.cover}`)
           }}</span>
+          <span class="tag">{{ t(`coverage.kind.${enterprise.kind}`) }}</span>
+          <span v-if="enterprise.large" class="tag">{{ t('coverage.kind.large') }}</span>
           <span v-if="enterprise.region" class="tag">{{ enterprise.region }}</span>
           <span v-if="enterprise.industry" class="tag">{{ enterprise.industry }}</span>
           <span class="tag">{{ t('enterprise.staff', { n: count(enterprise.staff) }) }}</span>
@@ -94,7 +97,8 @@ const unseat = () => changeEnterprise(props.id, 'end-seat', { requestId: request
         </p>
       </section>
       <SuggestionCard :page="page" @done="founded" />
-      <Declared :page="page" @done="load" />
+      <Care :page="page" @changed="load" />
+      <Declared v-if="page.mayName" :page="page" @done="load" />
       <section class="card stack">
         <h2>{{ t('enterprise.seat.title') }}</h2>
         <p class="small quiet">{{ t('enterprise.seat.lead') }}</p>

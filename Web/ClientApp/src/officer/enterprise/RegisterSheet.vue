@@ -2,6 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { changeEnterprise, enterpriseId, registerEnterprise, type Enterprise } from './api'
+import { UNIT_KINDS } from '@/officer/coverage/api'
 import type { NodeKind, TreeNode } from '@/officer/tree/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -18,6 +19,8 @@ const name = ref(props.enterprise?.name ?? '')
 const region = ref(props.enterprise?.region ?? '')
 const industry = ref(props.enterprise?.industry ?? '')
 const staff = ref(props.enterprise?.staff ?? 0)
+const kind = ref(props.enterprise?.kind ?? 'company')
+const large = ref(props.enterprise?.large ?? false)
 const node = shallowRef<TreeNode>()
 
 async function submit(requestId: string) {
@@ -27,6 +30,8 @@ async function submit(requestId: string) {
     region: region.value.trim(),
     industry: industry.value.trim(),
     staff: Number(staff.value) || 0,
+    kind: kind.value,
+    large: large.value,
   }
   if (props.enterprise) {
     await changeEnterprise(id, 'amend', fields)
@@ -50,6 +55,18 @@ async function submit(requestId: string) {
       <span>{{ t('enterprise.field.name') }}</span>
       <input v-model="name" class="input" maxlength="120" required data-testid="enterprise-name" />
     </label>
+    <label class="field">
+      <span>{{ t('coverage.kindLabel') }}</span>
+      <select v-model="kind" class="input" data-testid="enterprise-kind">
+        <option v-for="it in UNIT_KINDS" :key="it" :value="it">{{ t(`coverage.kind.${it}`) }}</option>
+      </select>
+    </label>
+    <div class="choices">
+      <label class="choice">
+        <input v-model="large" type="checkbox" data-testid="enterprise-large" />
+        <span>{{ t('coverage.kind.large') }}</span>
+      </label>
+    </div>
     <div class="pair">
       <label class="field">
         <span>{{ t('enterprise.field.region') }}</span>

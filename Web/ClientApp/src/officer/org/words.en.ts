@@ -71,6 +71,24 @@ const words: typeof zh = {
     line: 'Only that one message is shown',
   },
   consultation: { one: 'A question: {title}', many: '{n} questions to answer', act: 'Answer', line: '' },
+  handover: {
+    one: 'Whoever looked after {title} has left the post',
+    many: '{n} enterprises have to be handed on',
+    act: 'Hand on',
+    line: '',
+  },
+  offered: {
+    one: 'You are asked to take over {title}',
+    many: 'You are asked to take over {n} enterprises',
+    act: 'Take over',
+    line: '',
+  },
+  visit: {
+    one: '{title} is still to be visited',
+    many: '{n} enterprises are still to be visited',
+    act: 'Record a visit',
+    line: '',
+  },
   leaver: {
     one: '1 member has left the company and not transferred',
     many: '{n} members have left the company and not transferred',

@@ -55,6 +55,9 @@ export default {
   },
   consultation: { one: '有人问：{title}', many: '{n} 个提问等答复', act: '答复', line: '' },
   correction: { one: '1 条更正申请待核对', many: '{n} 条更正申请待核对', act: '核对', line: '' },
+  handover: { one: '{title}的联系人已离任', many: '{n} 家企业的联系人已离任', act: '去交接', line: '' },
+  offered: { one: '请你接手联系{title}', many: '请你接手联系 {n} 家企业', act: '去接手', line: '' },
+  visit: { one: '本期还没有走访{title}', many: '本期还有 {n} 家企业没有走访', act: '记走访', line: '' },
   leaver: { one: '1 人已离职，组织关系未转', many: '{n} 人已离职，组织关系未转', act: '发起转接', line: '' },
   declaration: {
     one: '有人还没有组织，等你答复',

@@ -2,10 +2,12 @@
 import { computed } from 'vue'
 import type { Coverage } from './api'
 import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
 
 /** Organisations as a sum that anyone can check; seats beside it, never in it. */
-const props = defineProps<{ coverage: Coverage }>()
+const props = defineProps<{ coverage: Coverage; node: string }>()
 const { t, count } = useFormat()
+const session = useSession()
 const sum = computed(() => {
   const it = props.coverage.organisations
   return t('stats.sum', {
@@ -38,6 +40,9 @@ const sum = computed(() => {
     </dl>
     <p v-else class="quiet small">{{ t('stats.noEnterprises') }}</p>
     <p class="small">{{ t('stats.seats', { n: count(coverage.seats) }) }}</p>
+    <RouterLink v-if="session.isOfficer" class="link" :to="`/org/coverage?node=${node}`">{{
+      t('stats.gaps')
+    }}</RouterLink>
   </section>
 </template>
 

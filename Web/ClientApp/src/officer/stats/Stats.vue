@@ -125,7 +125,7 @@ const tiles = computed(() => {
           <Ratios :ratios="ratios" :definitions="definitions" :as-of="counts.asOf" />
           <TargetsCard v-if="targets" :targets="targets" :definitions="definitions" @changed="load()" />
           <UnitsCard v-if="units" :units="units" :name="counts.name" @changed="load()" />
-          <CoverageCard v-if="coverage" :coverage="coverage" />
+          <CoverageCard v-if="coverage" :coverage="coverage" :node="counts.node" />
           <RecountCard v-if="counts.mayRecount" />
         </div>
       </div>

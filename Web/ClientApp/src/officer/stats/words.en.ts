@@ -37,6 +37,7 @@ const words: typeof zh = {
   coverage: 'Coverage',
   sum: '{total} organisations = {committees} committees + {generals} general branches + {branches} branches ({joint} of them joint)',
   enterprises: 'Registered enterprises',
+  gaps: 'Effective coverage and gap lists',
   coveredOwn: 'With an organisation of their own',
   coveredJoint: 'In a joint branch',
   noEnterprises: 'No enterprises are registered: coverage has no denominator and is not shown.',

@@ -35,6 +35,7 @@ export default {
   coverage: '组织覆盖',
   sum: '党组织 {total} 个 = 党委 {committees} + 党总支 {generals} + 党支部 {branches}（含联合党支部 {joint}）',
   enterprises: '登记在营企业',
+  gaps: '有效覆盖与空白清单',
   coveredOwn: '单独建立党组织',
   coveredJoint: '联合建立党组织',
   noEnterprises: '还没有登记企业，覆盖率没有分母，因此不显示。',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
 import { RouterLink } from 'vue-router'
 import { readPocket, type Pocket } from '@/member/transfer/api'
 import { refusalOf } from '@/shared/api/refusal'
@@ -7,15 +7,28 @@ import type { Refusal } from '@/shared/api/wire'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import Chart from '@/officer/charts/Chart.vue'
+import Choices from '@/officer/coverage/Choices.vue'
+import { useQuery } from '@/officer/coverage/useQuery'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import Figure from '@/shared/pages/Figure.vue'
+import Grids from './Grids.vue'
+import Namesakes from './Namesakes.vue'
 import { pocketBars } from './pocketChart'
 import PocketList from './PocketList.vue'
+import Sought from './Sought.vue'
 
 /** Members whose relation is not registered, and the letters that the hub issued and nobody presented. */
+const LISTS = { sought: Sought, grids: Grids, namesakes: Namesakes }
 const { t, count, day, dayClock } = useFormat()
 const pocket = shallowRef<Pocket>()
 const refusal = ref<Refusal>()
+const node = useQuery('node')
+const list = useQuery('list', 'people')
+const lists = computed(() =>
+  ['people', ...Object.keys(LISTS)].map((id) => ({ id, word: t(`transfer.lists.${id}`) })),
+)
+const other = computed(() => Object.entries(LISTS).find(([id]) => id === list.value)?.[1])
 const option = computed(() => (pocket.value ? pocketBars(pocket.value, t) : undefined))
 const figures = computed(() => {
   const it = pocket.value
@@ -35,13 +48,14 @@ const figures = computed(() => {
 
 async function load() {
   try {
-    pocket.value = await readPocket()
+    pocket.value = await readPocket(node.value || undefined)
     refusal.value = undefined
   } catch (error) {
     refusal.value = refusalOf(error)
   }
 }
 onMounted(load)
+watch(node, load)
 useNotice(['transfer'], load)
 </script>
 
@@ -59,12 +73,19 @@ useNotice(['transfer'], load)
       </header>
       <div class="columns">
         <Chart v-if="option && pocket.letters.length" :title="t('transfer.pocketChart')" :option="option" />
-        <dl class="card">
-          <template v-for="it in figures" :key="it.key">
-            <dt>{{ t(`transfer.figure.${it.key}`) }}</dt>
-            <dd class="figure" :data-testid="`pocket-${it.key}`">{{ it.text }}</dd>
-          </template>
-        </dl>
+        <div class="card stack">
+          <Figure
+            :ratio="pocket.foundAgain"
+            :as-of="pocket.at"
+            :to="{ query: { node: node || undefined, list: 'sought' } }"
+          />
+          <dl>
+            <template v-for="it in figures" :key="it.key">
+              <dt>{{ t(`transfer.figure.${it.key}`) }}</dt>
+              <dd class="figure" :data-testid="`pocket-${it.key}`">{{ it.text }}</dd>
+            </template>
+          </dl>
+        </div>
       </div>
       <section v-if="pocket.letters.length" class="card stack">
         <h2>{{ t('transfer.pocketChart') }}</h2>
@@ -78,9 +99,7 @@ useNotice(['transfer'], load)
             >
               <span class="spread">
                 <strong>{{ it.memberName ?? t('transfer.pocketHidden') }}</strong>
-                <span class="tag" :class="{ ochre: it.days >= 30 }">{{
-                  t('transfer.daysAgo', { n: it.days })
-                }}</span>
+                <span class="tag">{{ t('transfer.daysAgo', { n: it.days }) }}</span>
               </span>
               <span class="small">{{ it.sourceName }} → {{ it.targetName }}</span>
               <span class="small quiet">
@@ -92,7 +111,11 @@ useNotice(['transfer'], load)
           </li>
         </ul>
       </section>
-      <PocketList :pocket="pocket" @changed="load" />
+      <Choices v-model="list" :label="t('transfer.pocket')" :choices="lists" />
+      <section v-if="other" :key="pocket.node" class="card stack">
+        <component :is="other" :node="pocket.node" />
+      </section>
+      <PocketList v-else :pocket="pocket" @changed="load" />
     </template>
   </div>
 </template>

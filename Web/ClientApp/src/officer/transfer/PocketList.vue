@@ -1,10 +1,18 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { readPocketPeople, type Pocket, type PocketLine, type PocketRelation } from '@/member/transfer/api'
+import {
+  invite,
+  readPocketPeople,
+  type Pocket,
+  type PocketLine,
+  type PocketRelation,
+} from '@/member/transfer/api'
+import Act from '@/officer/coverage/Act.vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import InviteSheet from './InviteSheet.vue'
 import SeekSheet from './SeekSheet.vue'
 
 /** Members whose relation is not registered, longest first, with what the hub knows of their letter and of visits. */
@@ -17,20 +25,28 @@ const next = ref<string>()
 const busy = ref(false)
 const refusal = ref<Refusal>()
 const seeking = shallowRef<PocketLine>()
+const inviting = shallowRef<PocketLine>()
 const choices = computed(() => [
   { relation: undefined, people: props.pocket.elsewhere },
   ...props.pocket.relations,
 ])
 let latest = 0
 
-async function load(more = false) {
+/** `least`: as many lines as were open, so that the one that was worked on stays in sight. */
+async function load(more = false, least = 0) {
   const mine = ++latest
   busy.value = true
   try {
-    const page = await readPocketPeople(props.pocket.node, relation.value, more ? next.value : undefined)
-    if (mine !== latest) return
-    lines.value = more ? [...lines.value, ...page.lines] : page.lines
-    next.value = page.next
+    const read = more ? [...lines.value] : []
+    let after = more ? next.value : undefined
+    do {
+      const page = await readPocketPeople(props.pocket.node, relation.value, after)
+      if (mine !== latest) return
+      read.push(...page.lines)
+      after = page.next
+    } while (after && read.length < least)
+    lines.value = read
+    next.value = after
     refusal.value = undefined
   } catch (error) {
     if (mine === latest) refusal.value = refusalOf(error)
@@ -41,7 +57,7 @@ async function load(more = false) {
 watch(
   () => props.pocket,
   (it) => {
-    if (relation.value) return void load()
+    if (relation.value || lines.value.length > it.lines.length) return void load(false, lines.value.length)
     lines.value = it.lines
     next.value = it.next
   },
@@ -63,10 +79,20 @@ const letterOf = (it: PocketLine) =>
     .join(' · ')
 const visitsOf = (it: PocketLine) =>
   it.sought && it.soughtAt
-    ? `${t('transfer.soughtTimes', { n: it.sought })} · ${t('transfer.soughtLast', { t: date(it.soughtAt) })}`
+    ? [
+        t('transfer.soughtTimes', { n: it.sought }),
+        `${t('transfer.soughtLast', { t: date(it.soughtAt) })} ${it.soughtBy}`,
+        t(`transfer.way.${it.way}`),
+        it.restsUntil && t('transfer.invite.rests', { t: date(it.restsUntil) }),
+      ]
+        .filter(Boolean)
+        .join(' · ')
     : t('transfer.notSought')
+/** After a refusal too: the line then says who was first. */
+const inviteNow = (member: string, requestId: string) =>
+  invite(member, requestId).finally(() => emit('changed'))
 function sought() {
-  seeking.value = undefined
+  seeking.value = inviting.value = undefined
   emit('changed')
 }
 </script>
@@ -103,30 +129,46 @@ function sought() {
             <strong v-if="it.name">{{ it.name }}</strong>
             <span v-else class="quiet">{{ t('transfer.pocketHidden') }}</span>
             <span class="tag">{{ term('relation', it.relation) }}</span>
-            <span class="tag" :class="{ ochre: it.days >= 30 }">{{
-              t('transfer.daysAgo', { n: count(it.days) })
-            }}</span>
+            <span class="tag">{{ t('transfer.daysAgo', { n: count(it.days) }) }}</span>
+            <span v-if="it.namesake" class="tag ink">{{ t('transfer.lists.namesakes') }}</span>
           </p>
           <p class="small">{{ it.nodeName }} · {{ t('transfer.pocketSince', { t: date(it.since) }) }}</p>
           <p v-if="letterOf(it)" class="small">{{ letterOf(it) }}</p>
           <p v-if="it.member" class="small quiet">{{ visitsOf(it) }}</p>
+          <p v-if="it.answer" class="small">
+            {{ t(`transfer.invite.answer.${it.answer}`) }} {{ it.answerPlace }}
+          </p>
         </div>
-        <RouterLink
-          v-if="it.transfer"
-          class="button slim"
-          :to="`/transfer/${it.transfer}`"
-          data-testid="pocket-case"
-          >{{ t('transfer.pocketCase') }}</RouterLink
-        >
-        <button
-          v-else-if="it.member"
-          type="button"
-          class="button slim"
-          data-testid="pocket-seek"
-          @click="seeking = it"
-        >
-          {{ t('transfer.reach') }}
-        </button>
+        <div class="row">
+          <template v-if="it.member && !it.restsUntil && (!it.state || it.state === 'expired')">
+            <Act
+              v-if="it.inBranch"
+              :word="t('transfer.invite.send')"
+              :about="it.name"
+              testid="pocket-invite"
+              :run="(id) => inviteNow(it.member!, id)"
+            />
+            <button v-else type="button" class="button slim" @click="inviting = it">
+              {{ t('transfer.invite.send') }}
+            </button>
+          </template>
+          <RouterLink
+            v-if="it.transfer"
+            class="button slim"
+            :to="`/transfer/${it.transfer}`"
+            data-testid="pocket-case"
+            >{{ t('transfer.pocketCase') }}</RouterLink
+          >
+          <button
+            v-else-if="it.member && !it.restsUntil"
+            type="button"
+            class="button slim"
+            data-testid="pocket-seek"
+            @click="seeking = it"
+          >
+            {{ t('transfer.reach') }}
+          </button>
+        </div>
       </li>
     </ul>
     <button
@@ -139,6 +181,13 @@ function sought() {
     >
       {{ t('transfer.pocketMore') }}
     </button>
+    <InviteSheet
+      v-if="inviting?.member"
+      :member="inviting.member"
+      :name="inviting.name ?? ''"
+      @close="inviting = undefined"
+      @done="sought"
+    />
     <SeekSheet
       v-if="seeking?.member"
       :member="seeking.member"

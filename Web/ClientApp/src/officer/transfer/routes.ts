@@ -20,6 +20,13 @@ export default [
     path: '/org/pocket',
     name: 'pocket',
     component: () => import('./Pocket.vue'),
+    meta: { officer: true, words: ['tree'] },
+  },
+  {
+    path: '/org/grid-card/:id',
+    name: 'grid-card',
+    component: () => import('./GridCard.vue'),
+    props: true,
     meta: { officer: true },
   },
   {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef } from 'vue'
+import { useRoute } from 'vue-router'
 import { refusalOf } from '@/shared/api/refusal'
 import {
   declare,
@@ -20,6 +21,7 @@ import Status from './Status.vue'
 const CATEGORIES: Category[] = ['full', 'probationary', 'candidate', 'activist', 'applicant', 'guest']
 const { t, term } = useFormat()
 const session = useSession()
+const { grid } = useRoute().query
 const member = computed(() => session.state === 'in')
 const counties = shallowRef<County[]>()
 const own = shallowRef<DeclarationStatus>()
@@ -53,6 +55,7 @@ async function submit() {
       employer: employer.value,
       phone: phone.value || undefined,
       note: note.value,
+      grid: typeof grid === 'string' ? grid : undefined,
     })
     sent.value = true
     if (member.value) own.value = await readOwnDeclaration()

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+
+/** A button that does its work at one tap, and says beside it why it was refused. */
+const props = defineProps<{
+  word: string
+  /** Whom or what it is about, for screen readers. */
+  about?: string
+  testid?: string
+  bare?: boolean
+  run: (requestId: string) => Promise<unknown>
+}>()
+const emit = defineEmits<{ done: [] }>()
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  await props.run(requestId)
+  renew()
+  emit('done')
+})
+</script>
+
+<template>
+  <button
+    type="button"
+    class="button slim"
+    :class="{ bare }"
+    :aria-busy="busy"
+    :data-testid="testid"
+    @click="submit"
+  >
+    {{ word }}<span class="sr-only">{{ about }}</span>
+  </button>
+  <RefusalNote :refusal="refusal" />
+</template>

@@ -1,0 +1,24 @@
+<script setup lang="ts">
+import { get } from '@/shared/api/http'
+import { useFormat } from '@/shared/format/useFormat'
+import { useList } from '@/shared/pages/useList'
+import Lines from './Lines.vue'
+import { useOwner } from './useOwner'
+
+/** Branches that have not gathered. */
+const props = defineProps<{ node: string }>()
+const { t } = useFormat()
+const owner = useOwner()
+const lines = useList((_, after) => get('/api/gaps/branches', { node: props.node, after }))
+</script>
+
+<template>
+  <Lines :list="lines" :empty="t('coverage.noBranch')">
+    <template #default="{ it }">{{ owner(it) }}</template>
+    <template #act="{ it }">
+      <RouterLink class="button slim" :to="`/org/duties?node=${it.node}`">
+        {{ t('coverage.step.gather') }}<span class="sr-only">{{ it.nodeName }}</span>
+      </RouterLink>
+    </template>
+  </Lines>
+</template>

@@ -1,0 +1,72 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import { get } from '@/shared/api/http'
+import type { Tie } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNotice } from '@/shared/live/useNotice'
+import { useList } from '@/shared/pages/useList'
+import Act from './Act.vue'
+import { endTie, tie } from './api'
+import Lines from './Lines.vue'
+import TieSheet from './TieSheet.vue'
+
+/** Enterprises whose instructor's post has ended, and to whom they are offered. */
+const props = defineProps<{ node: string }>()
+const emit = defineEmits<{ changed: [] }>()
+const { t } = useFormat()
+const lines = useList(async () => ({ items: await get('/api/instructors/handovers', { node: props.node }) }))
+useNotice(['desk'], lines.load)
+const open = shallowRef<Tie>()
+
+function changed() {
+  void lines.load()
+  emit('changed')
+}
+</script>
+
+<template>
+  <Lines
+    :list="lines"
+    :empty="t('coverage.noHandover')"
+    :heading="(it) => t('coverage.left', { name: it.tie.name })"
+  >
+    <template #default="{ it }">
+      <RouterLink class="link" :to="`/org/enterprises/${it.tie.enterprise}`">{{
+        it.tie.enterpriseName
+      }}</RouterLink>
+      <p class="small quiet">
+        {{
+          it.offeredTo.length
+            ? t('coverage.offeredTo', { name: it.offeredTo.map(({ name }) => name).join(t('coverage.and')) })
+            : t('coverage.nobodyNear')
+        }}
+      </p>
+    </template>
+    <template #act="{ it }">
+      <Act
+        v-if="it.offeredTo[0]"
+        :word="t('coverage.handTo', { name: it.offeredTo[0].name })"
+        :about="it.tie.enterpriseName"
+        :run="(id) => tie(it.tie.enterprise, it.offeredTo[0]!, id)"
+        @done="changed"
+      />
+      <button v-else type="button" class="button slim" @click="open = it.tie">
+        {{ t('coverage.assign') }}<span class="sr-only">{{ it.tie.enterpriseName }}</span>
+      </button>
+      <Act
+        bare
+        :word="t('coverage.untie')"
+        :about="it.tie.enterpriseName"
+        :run="(id) => endTie(it.tie.id, id)"
+        @done="changed"
+      />
+    </template>
+  </Lines>
+  <TieSheet
+    v-if="open"
+    :id="open.enterprise"
+    :name="open.enterpriseName"
+    @changed="changed"
+    @close="open = undefined"
+  />
+</template>

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get } from '@/shared/api/http'
+import type { PostHolder } from '@/shared/api/schema'
+import Sheet from '@/shared/components/Sheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useList } from '@/shared/pages/useList'
+import Act from './Act.vue'
+import { endTie, tie } from './api'
+import Lines from './Lines.vue'
+import { useCoverageWords } from './useCoverageWords'
+
+/** One person's enterprises, and a search for another to give them. */
+const props = defineProps<{ holder: PostHolder }>()
+const emit = defineEmits<{ close: []; changed: [] }>()
+const { t } = useFormat()
+const { unit, lastVisit } = useCoverageWords()
+const { node, member } = props.holder
+const ties = useList(async () => ({ items: await get('/api/instructors/ties', { node, member }) }))
+const found = useList(async (q) => ({
+  items: q ? (await get('/api/enterprises', { q, state: 'active' })).enterprises : [],
+}))
+const { word } = found
+const overloaded = ref(props.holder.overloaded)
+
+async function add(id: string, requestId: string) {
+  overloaded.value = (await tie(id, props.holder, requestId)).overloaded
+  word.value = ''
+}
+function changed() {
+  void ties.load()
+  emit('changed')
+}
+</script>
+
+<template>
+  <Sheet :title="holder.name" @close="emit('close')">
+    <div class="stack">
+      <label class="field">
+        <span>{{ t('coverage.addEnterprise') }}</span>
+        <input v-model="word" class="input" type="search" maxlength="60" data-testid="tie-search" />
+      </label>
+      <Lines v-if="word" :list="found" :empty="t('coverage.noEnterprise')">
+        <template #default="{ it }">
+          {{ it.name }}
+          <p class="small quiet">{{ unit(it.kind, it.large) }}</p>
+        </template>
+        <template #act="{ it }">
+          <Act
+            :word="t('coverage.assign')"
+            :about="it.name"
+            testid="tie"
+            :run="(id) => add(it.id, id)"
+            @done="changed"
+          />
+        </template>
+      </Lines>
+      <template v-else>
+        <p v-if="overloaded" role="status">{{ t('coverage.overloaded') }}</p>
+        <Lines :list="ties" :empty="t('coverage.load', { n: 0 })">
+          <template #default="{ it }">
+            <RouterLink class="link" :to="`/org/enterprises/${it.enterprise}`">{{
+              it.enterpriseName
+            }}</RouterLink>
+            <p class="small quiet">{{ unit(it.unitKind, it.large) }} · {{ lastVisit(it.lastVisit) }}</p>
+          </template>
+          <template #act="{ it }">
+            <Act
+              bare
+              :word="t('coverage.untie')"
+              :about="it.enterpriseName"
+              :run="(id) => endTie(it.id, id)"
+              @done="changed"
+            />
+          </template>
+        </Lines>
+      </template>
+      <button type="button" class="button" @click="emit('close')">{{ t('act.close') }}</button>
+    </div>
+  </Sheet>
+</template>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get } from '@/shared/api/http'
+import type { PostHolder } from '@/shared/api/schema'
+import Sheet from '@/shared/components/Sheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useList } from '@/shared/pages/useList'
+import Act from './Act.vue'
+import { tie } from './api'
+import Lines from './Lines.vue'
+
+/** Chooses who is to look after an enterprise. Those who have the fewest come first. */
+const props = defineProps<{ id: string; name: string }>()
+const emit = defineEmits<{ close: []; changed: [] }>()
+const { t } = useFormat()
+const holders = useList(async () => ({ items: await get('/api/enterprises/{id}/holders', { id: props.id }) }))
+const warning = ref('')
+
+async function choose(it: PostHolder, requestId: string) {
+  const { overloaded } = await tie(props.id, it, requestId)
+  emit('changed')
+  if (overloaded) warning.value = t('coverage.nowOverloaded', { name: it.name, n: it.enterprises + 1 })
+  else emit('close')
+}
+</script>
+
+<template>
+  <Sheet :title="t('coverage.tieTitle', { name })" @close="emit('close')">
+    <div class="stack">
+      <p v-if="warning" role="status" data-testid="tie-warning">{{ warning }}</p>
+      <template v-else>
+        <Lines
+          :list="holders"
+          :empty="t('coverage.noHolder')"
+          :heading="(it) => t(`coverage.post.${it.kind}`)"
+        >
+          <template #default="{ it }">
+            <strong>{{ it.name }}</strong>
+            <p class="small quiet">{{ it.nodeName }} · {{ t('coverage.load', { n: it.enterprises }) }}</p>
+          </template>
+          <template #act="{ it }">
+            <Act :word="t('coverage.assign')" :about="it.name" testid="tie" :run="(id) => choose(it, id)" />
+          </template>
+        </Lines>
+        <RouterLink class="link" to="/org/offices">{{ t('coverage.appoint') }}</RouterLink>
+      </template>
+      <button type="button" class="button" @click="emit('close')">{{ t('act.close') }}</button>
+    </div>
+  </Sheet>
+</template>
