@@ -17,7 +17,7 @@ public static class CoverageFigures
     /// <summary>What <see cref="Effective"/> is called where the hub holds no dues.</summary>
     public static readonly Definition GatheringsOnly = Effective with
     {
-        Zh = "只看组织生活", En = "Covered, by gatherings only",
+        Id = "effectiveByGatherings", Zh = "只看组织生活", En = "Covered, by gatherings only",
         NumeratorZh = "单独或联合组建的党支部在上一个完整季度有有效组织生活的企业；党费不在系统里，未计量",
         NumeratorEn = "enterprises whose own or joint branch had a valid gathering in the last whole quarter; the hub holds no dues",
     };

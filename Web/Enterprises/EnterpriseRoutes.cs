@@ -85,7 +85,7 @@ public sealed class EnterpriseRoutes : IRoutes
             named, tied, await ties.Visits(id, cancellation), await masses.Of(id, cancellation));
     }
 
-    private static bool Choice<T>(string? word, out T? choice) where T : struct, Enum
+    internal static bool Choice<T>(string? word, out T? choice) where T : struct, Enum
     {
         choice = Enum.TryParse<T>(word, ignoreCase: true, out var parsed) && !char.IsAsciiDigit(word[0]) && Enum.IsDefined(parsed) ? parsed : null;
         return choice is not null || string.IsNullOrEmpty(word);

@@ -1,0 +1,111 @@
+using Grains.Coverage;
+using Grains.Enterprises;
+using Grains.Instructors;
+using Grains.Offices;
+using Grains.Time;
+using Microsoft.Extensions.Options;
+using Storage;
+
+namespace Grains.Gaps;
+
+/// <summary>
+/// The gap lists, a page at a time in tree order, so that the lines of one owner stand together. No line is stored: each is
+/// read from its facts, and is gone as soon as they no longer hold.
+/// </summary>
+public sealed class GapLists(
+    HubDatabase database, EffectiveCoverage coverage, TieQueries ties, Responsible responsible, IOptions<UnitPolicy> units, HubCalendar calendar, TimeProvider clock) : IFeature
+{
+    private const int VacantDays = 30;
+    private const int UnseenMonths = 6;
+
+    /// <param name="kind">Null: all kinds; <paramref name="large"/>: only those that are 规模以上.</param>
+    public async Task<UnitGap[]> Units(string path, UnitList list, UnitKind? kind, bool large, ListMark after, CancellationToken cancellation = default)
+    {
+        var terms = await coverage.Terms(path, clock.Now());
+        Sql which = list switch
+        {
+            UnitList.A => $"not {CoverageTerms.IsCovered}",
+            UnitList.B => $"not {terms.IsWorked}",
+            UnitList.Covered => CoverageTerms.IsCovered,
+            UnitList.Effective => terms.IsEffective,
+            _ => ties.IsAssigned(await ties.Round(path, cancellation)),
+        };
+        Sql declared = $"select count(*) from enterprise_member d where d.enterprise = e.id and d.ended_at is null";
+        var page = await database.Query<UnitGap>($"""
+            select e.id, e.name, e.kind, e.large, n.id as node, n.name as node_name, n.path,
+                case when {CoverageTerms.IsCovered} then 0 else 1 end as on_a, case when {terms.IsWorked} then 0 else 1 end as on_b,
+                case when {terms.Gathered} then 1 else 0 end as gathered, case when {terms.IsEffective} then 1 else 0 end as effective,
+                case when exists (select 1 from mass_organisation g where g.enterprise = e.id) then 1 else 0 end as has_mass,
+                ({declared} and d.category in ('Full', 'Probationary', 'Disciplined')) as party, ({declared} and d.category = 'Full') as "full",
+                (select max(v.day) from enterprise_visit v where v.enterprise = e.id) as last_visit
+            from (
+                select e.id from node n cross join enterprise e
+                where {after.After(path, $"e.id")} and e.node = n.id and e.state = 'Active' and ({kind is null} = 1 or e.kind = {kind ?? UnitKind.Company}) and e.large >= {large} and {which}
+                order by n.path, e.id limit {ListMark.PageSize}) page
+            join enterprise e on e.id = page.id join node n on n.id = e.node order by n.path, e.id
+            """, cancellation);
+        var tied = (await ties.OfEnterprises([.. page.Select(static it => it.Id)], cancellation)).Where(static it => it.Held).ToLookup(static it => it.Enterprise, static it => it.Name);
+        return await Owned([.. page.Select(it => it with { TiedTo = [.. tied[it.Id]] })], it => StepOf(it, list), cancellation);
+    }
+
+    public async Task<BranchGap[]> Branches(string path, ListMark after, CancellationToken cancellation = default) => await Owned(
+        await database.Query<BranchGap>($"""
+            select n.id as node, n.name as node_name, n.path from node n where {after.After(path, $"n.id")} and {await IsIdle(path, clock.Now())} order by n.path limit {ListMark.PageSize}
+            """, cancellation),
+        static _ => NextStep.Gather, cancellation);
+
+    public async Task<MemberGap[]> Members(string path, ListMark after, CancellationToken cancellation = default) => await Owned(
+        await database.Query<MemberGap>($"""
+            select m.id as member, m.name, m.relation, n.id as node, n.name as node_name, n.path, b.id as branch,
+                case when {NoBranch} then 'NoBranch' when {NoSecretary(clock.Now())} then 'NoSecretary' else 'NotSeen' end as why
+            {Neglected(clock.Now())} and {after.After(path, $"m.id")} order by n.path, m.id limit {ListMark.PageSize}
+            """, cancellation),
+        static it => it.Why switch { Neglect.NoBranch => NextStep.PlaceInBranch, Neglect.NoSecretary => NextStep.AppointSecretary, _ => NextStep.Seek }, cancellation);
+
+    /// <summary>The branches on list B, and the members on list C.</summary>
+    public async Task<(long Branches, long Members)> Counts(string path, DateTimeOffset now) => (
+        await database.First<long>($"select count(*) from node n where {Subtree.Below(path)} and {await IsIdle(path, now)}"),
+        await database.First<long>($"select count(*) {Neglected(now)} and {Subtree.Below(path)}"));
+
+    private NextStep? StepOf(UnitGap it, UnitList list) => (list, it) switch
+    {
+        (UnitList.A, _) when it.Full >= units.Value.FullForBranch => NextStep.FoundBranch,
+        (UnitList.A, { Party: > 0 }) => NextStep.JoinBranch,
+        (UnitList.A, { HasMass: false }) => NextStep.FoundMass,
+        (UnitList.A, _) => it.TiedTo is [] ? NextStep.AssignInstructor : NextStep.Recruit,
+        (UnitList.B, { OnA: false }) => NextStep.Gather,
+        (UnitList.B, _) => it.TiedTo is [] ? NextStep.AssignInstructor : NextStep.Visit,
+        (UnitList.Covered, { Effective: false }) => it.Gathered ? NextStep.SettleDues : NextStep.Gather,
+        _ => null,
+    };
+
+    // A branch owes gatherings from its first whole quarter.
+    private async Task<Sql> IsIdle(string path, DateTimeOffset now)
+    {
+        var terms = await coverage.Terms(path, now);
+        return $"n.kind in ('Branch', 'JointBranch') and n.created_at <= {terms.Quarter.Begins(calendar)} and not {terms.Met($"n.id")}";
+    }
+
+    private static Sql NoBranch => $"b.kind not in ('Branch', 'JointBranch')";
+
+    private static Sql NoSecretary(DateTimeOffset now) => $"""
+        (b.created_at <= {now.AddDays(-VacantDays)} and not exists (
+            select 1 from office o where o.node = b.id and o.role in ('Secretary', 'Deputy') and (o.until is null or o.until > {now.AddDays(-VacantDays)})))
+        """;
+
+    private Sql Neglected(DateTimeOffset now) => $"""
+        from node n cross join node b cross join member m
+        where b.id = case when n.kind = 'Group' then n.parent else n.id end and m.node = n.id and m.category in ('Full', 'Probationary', 'Disciplined')
+            and ({NoBranch} or {NoSecretary(now)} or (m.relation in ('Pocket', 'Unknown') and 1 = 0))
+        """;
+
+    private async Task<T[]> Owned<T>(IReadOnlyList<T> page, Func<T, NextStep?> step, CancellationToken cancellation) where T : GapLine
+    {
+        var leaders = await responsible.Along(page.Select(static it => it.Path), clock.Now(), cancellation);
+        var names = (await database.Query<(string Id, string Name)>(
+            $"select id, name from member where id in {page.SelectMany(it => Acting(it.Path, it.Node)).Distinct().ToArray()}", cancellation)).ToDictionary();
+        return [.. page.Select(it => it with { Owners = [.. Acting(it.Path, it.Node).Select(id => names[id])], Step = step(it) })];
+
+        string[] Acting(string path, string node) => page.Any(it => it is MemberGap member && member.Node == node && member.Branch != node) ? leaders.Above(path) : leaders.Acting(path);
+    }
+}
