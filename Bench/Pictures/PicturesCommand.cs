@@ -19,7 +19,7 @@ internal static class PicturesCommand
             "/card/new", "/groups", "/groups/find", "/groups/new/virtual", "/register", "/find", "/search", "/declare", "/declare/status", "/password", "/forgot"]),
         (4, ["/org", "/summon", "/console/LIVE", "/hall/LIVE", "/console/OVER", "/desk", "/org/transfers", "/org/pocket", "/org/cards", "/org/members", "/org/birthdays",
             "/org/offices", "/org/development", "/org/declarations", "/org/corrections", "/org/import", "/org/export", "/org/audit", "/org/virtual"]),
-        (6, ["/org/tree", "/org/enterprises", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
+        (6, ["/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
     ];
 
     public static Command Create()

@@ -46,7 +46,8 @@ internal static class DemoTenant
         // The file first: people without a password are of no use, a file without people is written anew.
         DemoSignIns.Write(folder, signIns);
         await DemoYear.ImportAsync(database, Arm(plan, signIns), cancellation);
-        await new RosterWriter(database, TimeProvider.System).ImportAsync(DemoEnterprises.Plan(plan), null, cancellation);
+        var enterprises = DemoEnterprises.Plan(plan, registered.Node);
+        await new RosterWriter(database, TimeProvider.System).ImportAsync(enterprises, null, cancellation);
         await DemoGrid.RecordAsync(database, plan);
         await DemoVirtual.FoundAsync(database, plan, [.. signIns.Select(static signIn => signIn.Number)], TimeProvider.System.GetUtcNow());
         await DemoDevelopment.RecordAsync(database, plan);
@@ -59,6 +60,7 @@ internal static class DemoTenant
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
+        await DemoOutreach.RecordAsync(database, plan, enterprises, plan.Members.First(member => member.Number == signIns[2].Number), TimeProvider.System.GetUtcNow());
         await GivePhonesAsync(database);
         return signIns;
     }

@@ -44,7 +44,7 @@ public sealed class OrganisationTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.ReturnAsync(hub.SignIns[6]);
         await desk.GoAsync("/org/enterprises");
         // The demo has some already.
-        await Expect(desk.At("enterprise-row")).ToHaveCountAsync(7);
+        await Expect(desk.At("enterprise-row")).ToHaveCountAsync(9);
         await Register(desk, "青禾科技", 3);
         await Expect(desk.At("suggestion")).ToHaveAttributeAsync("data-advice", "ownBranch");
         await desk.ShootAsync("enterprise");
@@ -83,7 +83,7 @@ public sealed class OrganisationTests(DemoHub hub) : IClassFixture<DemoHub>
         await phone.At("end-submit").ClickAsync();
         await Expect(phone.At("enterprise-history").Locator("li")).ToHaveCountAsync(5);
         await phone.Page.GotoAsync("/org/enterprises");
-        await Expect(phone.At("enterprise-row")).ToHaveCountAsync(9);
+        await Expect(phone.At("enterprise-row")).ToHaveCountAsync(11);
     }
 
     private static async Task Play(Visitor visitor, string name)

@@ -68,6 +68,33 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
     }
 
     [Fact]
+    public async Task A_pocket_member_is_invited_with_one_tap_and_accepts_with_two_and_a_visit_is_one_tap()
+    {
+        await using var member = await hub.VisitAsync("pocket-member", phone: true);
+        await using var root = await hub.VisitAsync("pocket-root", phone: true);
+        await member.ReturnAsync(hub.SignIns[2]);
+        await root.ReturnAsync(hub.SignIns[6]);
+        await member.GoAsync("/");
+        var me = await member.Page.EvaluateAsync<string[]>("fetch('/api/me').then(it => it.json()).then(it => [it.node, it.name])");
+
+        await root.GoAsync($"/org/pocket?node={me[0]}");
+        await root.At("pocket-of-pocket").CheckAsync(new LocatorCheckOptions { Force = true });
+        var line = root.At("pocket-person").Filter(new LocatorFilterOptions { HasText = "以后再说" }).Filter(new LocatorFilterOptions { HasText = me[1] });
+        await line.GetByTestId("pocket-invite").ClickAsync();
+        await member.At("now-invitation").GetByRole(AriaRole.Link).ClickAsync();
+        await member.At("invitation").WaitForAsync();
+        await member.ShootAsync("invitation");
+        await member.CheckAccessAsync("invitation");
+        await member.At("invitation-accept").ClickAsync();
+        await member.At("transfer-withdraw").WaitForAsync();
+
+        await root.GoAsync("/org/coverage");
+        await root.At("to-visits").ClickAsync();
+        await root.At("visit").First.ClickAsync();
+        await Expect(root.At("visits-sum")).ToContainTextAsync("已走访 3 家");
+    }
+
+    [Fact]
     public async Task A_letter_in_a_pocket_a_card_and_a_whole_unit_have_their_screens()
     {
         await using var member = await hub.VisitAsync("transfer-guest", phone: true, "en-GB");
@@ -92,13 +119,15 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
 
         await root.GoAsync("/org/pocket");
         await root.At("pocket-neverStarted").WaitForAsync();
+        var visits = int.Parse(await root.At("pocket-visits").InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
+        await Expect(root.Page.Locator("label", new PageLocatorOptions { Has = root.At("pocket-of-pocket") })).ToContainTextAsync("2,441");
         await root.At("pocket-of-pocket").CheckAsync(new LocatorCheckOptions { Force = true });
         await root.At("pocket-more").ClickAsync();
         await Expect(root.At("pocket-person")).ToHaveCountAsync(100);
         await root.At("pocket-seek").First.ClickAsync();
         await root.At("seek-note").FillAsync("家中无人");
         await root.At("seek-save").ClickAsync();
-        await Expect(root.At("pocket-visits")).ToHaveTextAsync("1");
+        await Expect(root.At("pocket-visits")).ToHaveTextAsync($"{visits + 1}");
 
         await root.GoAsync("/org/unit-transfer");
         await root.At("target-search").FillAsync("财务");

@@ -36,6 +36,8 @@ public static class OrganisationScene
         "/api/org/members/{id}/place" => $"/api/org/members/{Tenant.Spare.Id}/place?day=2024-01-01",
         "/api/nodes/{id}/clubs" or "/api/nodes/{id}/clubs/end" => path.Replace("{id}", Tenant.Branch, StringComparison.Ordinal),
         "/api/enterprises" => $"/api/enterprises?node={Tenant.Branch}",
+        "/api/coverage" or "/api/transfers/pocket/sought" or "/api/transfers/pocket/grids" or "/api/transfers/pocket/namesakes" => $"{path}?node={Tenant.Branch}",
+        _ when path.StartsWith("/api/gaps/", StringComparison.Ordinal) || path.StartsWith("/api/instructors", StringComparison.Ordinal) => $"{path}?node={Tenant.Branch}",
         _ when path.StartsWith("/api/org/nodes", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Branch, StringComparison.Ordinal),
         _ when path.StartsWith("/api/enterprises/", StringComparison.Ordinal) => path.Replace("{id}", Enterprise, StringComparison.Ordinal),
         _ => null,
@@ -63,6 +65,8 @@ public static class OrganisationScene
             "POST /api/enterprises/{id}/declare" => $$"""{{{request}},"name":"申报{{_requests}}","category":"full"}""",
             "POST /api/enterprises/{id}/withdraw" => $$"""{{{request}},"id":"d-none"}""",
             "POST /api/enterprises/{id}/seat" => $$"""{{{request}},"name":"查无此人","number":"{{Tenant.Spare.Number}}"}""",
+            "POST /api/enterprises/{id}/mass" or "POST /api/enterprises/{id}/ties" or "POST /api/enterprises/{id}/visits" or "POST /api/ties/{id}/end" or "POST /api/nodes/{id}/workers"
+                or "POST /api/coverage/policy" or "POST /api/members/{id}/invitation" or "POST /api/members/{id}/apart" or "POST /api/me/invitations/{id}" => $$"""{{{request}}}""",
             "POST /api/enterprises/{id}/end-seat" => $$"""{{{request}}}""",
             "POST /api/enterprises/{id}/end" => $$"""{{{request}},"to":"{{Tenant.Elsewhere}}"}""",
             _ => null,

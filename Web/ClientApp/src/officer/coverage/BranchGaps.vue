@@ -16,7 +16,7 @@ const lines = useList((_, after) => get('/api/gaps/branches', { node: props.node
   <Lines :list="lines" :empty="t('coverage.noBranch')">
     <template #default="{ it }">{{ owner(it) }}</template>
     <template #act="{ it }">
-      <RouterLink class="button slim" :to="`/org/duties?node=${it.node}`">
+      <RouterLink class="button slim" :to="`/org/year/${it.node}`">
         {{ t('coverage.step.gather') }}<span class="sr-only">{{ it.nodeName }}</span>
       </RouterLink>
     </template>

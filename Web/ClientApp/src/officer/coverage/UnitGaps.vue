@@ -22,7 +22,7 @@ const lines = useList(
 )
 const open = shallowRef<UnitGap>()
 const pathOf = ({ step, id, node }: UnitGap) =>
-  step === 'gather' || step === 'settleDues' ? `/org/duties?node=${node}` : `/org/enterprises/${id}`
+  step === 'gather' || step === 'settleDues' ? `/org/year/${node}` : `/org/enterprises/${id}`
 const factsOf = (it: UnitGap) =>
   [
     unit(it.kind, it.large),
