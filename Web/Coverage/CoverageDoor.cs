@@ -10,7 +10,7 @@ namespace Web.Coverage;
 /// Opens a node's coverage. Figures are for its officers and those above it on either line; lists are for those who keep
 /// its files, or those of a node above it on the territorial line.
 /// </summary>
-public sealed class CoverageDoor(StatisticsDoor figures, Looks looks) : IFeature
+public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor figures, Looks looks) : IFeature
 {
     /// <param name="node">Null: the highest on which the officer keeps files, else the highest on which they hold a post.</param>
     public async Task<(NodeRow? Top, Refusal? Refusal)> Figures(Actor by, string? node, CancellationToken cancellation)
@@ -18,7 +18,8 @@ public sealed class CoverageDoor(StatisticsDoor figures, Looks looks) : IFeature
         var highest = by.Offices.Where(static it => Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal))
             .OrderBy(it => Rights.AskPersonnel(by, it.Path) is not null).ThenBy(static it => it.Path.Length).FirstOrDefault();
         return highest is null ? (null, Rulebook.OfficerOnly)
-            : await figures.OpenAsync(string.IsNullOrEmpty(node) ? highest.Node : node, by.Member, Line.Sector, cancellation) is { Officer: true } place ? (place.Node, null)
+            : await organisation.Node(string.IsNullOrEmpty(node) ? highest.Node : node, cancellation) is { } top
+                && (Rights.IsOfficerOf(by, top.Path) || await figures.OpenAsync(top.Id, by.Member, Line.Sector, cancellation) is { Officer: true }) ? (top, null)
             : (null, Rulebook.NotFound);
     }
 
