@@ -1,3 +1,4 @@
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Rules;
@@ -259,7 +260,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         Assert.Equal((2, member.Member, 1), (stored.Terms.Proceedings.Current, stored.Terms.Proceedings.Recorder?.Member, stored.Present));
         Assert.Equal([new ItemGist(2, "周五前换灯")], await proceedings.Gists(meeting.Id));
         Assert.Equal(member.Member, Assert.Single(await _scene.Gatherings.Freeze(meeting, default), static line => line.OnSite).Member);
-        Assert.True(await proceedings.Proof(meeting, stored.Terms) is { GroupStudy: true, EnoughPresent: true });
+        Assert.True(await hub.Services.GetRequiredService<DutyProofs>().Of(secretary, meeting) is { GroupStudy: true, EnoughPresent: true });
     }
 
     private static NodeRow Row(RosterNode node) => new(node.Id, node.Parent, node.Kind, node.Name, node.Path);

@@ -1,4 +1,3 @@
-using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Points;
@@ -181,20 +180,6 @@ public sealed class ProceedingsTests
     [InlineData(NodeKind.Grid, new[] { Secretaries, JointActivity })]
     public void Each_kind_of_organisation_is_offered_its_own_kinds_of_meeting(NodeKind node, GatheringType[] own) =>
         Assert.Equal(own.Concat([Flash, Lesson, ThemeDay]).Order(), Enum.GetValues<GatheringType>().Where(type => type.AskOffered(node, committee: 3) is null));
-
-    [Theory]
-    [InlineData(GatheringState.Signed, 20, 7, 0, true)]
-    [InlineData(GatheringState.Signed, 20, 6, 25, true)]
-    [InlineData(GatheringState.Signed, 20, 6, 24, false)]
-    [InlineData(GatheringState.Signed, 19, 14, 48, false)]
-    [InlineData(GatheringState.Closed, 20, 14, 48, false)]
-    public void A_signed_meeting_proves_duties_by_its_kind_agenda_length_and_gate(GatheringState state, int minutes, int registered, int others, bool proven)
-    {
-        var terms = Scene.Terms(state) with { ClosedAt = Scene.Noon.AddMinutes(minutes), Proceedings = Proceedings.None with { Agenda = [new("书记讲党课")] } };
-        var proof = DutyProof.Of(Scene.Charter(Branch) with { Type = ThemeDay }, terms, new MeetingTurnout(62, registered + others, 14, registered));
-        Assert.Equal([ThemeDay, Lesson], proof.Duties);
-        Assert.Equal(proven, proof.Proven);
-    }
 
     /// <summary>Opens a room of seven members, the first of whom come in.</summary>
     private void Open(GatheringType type, int inside)

@@ -7,6 +7,8 @@ public enum MatterKind
 {
     /// <summary>A branch's resolution on a person, and a request to leave members out of a base.</summary>
     Admission, Exclusion,
+    /// <summary>A duty with nothing planned, one that was missed, a member who was not seen, and one who missed the last gathering.</summary>
+    Duty, DutyMissed, Unseen, Absent,
     Card, Census,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,

@@ -39,6 +39,7 @@ create table duty (
     at bigint,
     -- Why it was missed.
     reason ctext,
+    reason_by ctext,
     primary key (node, ends_at, duty, period)
 );
 create index duty_waiting on duty (node, ends_at) where state in ('Missed', 'ToSign');
@@ -93,6 +94,7 @@ create table talk (
     officer ctext not null,
     member ctext not null,
     day ctext not null,
+    at bigint not null,
     denied_at bigint
 );
 create unique index talk_once on talk (member, day, officer);

@@ -39,16 +39,25 @@ public sealed partial class DutyBooks(
     }
 
     /// <summary>Brings these organisations up to date ahead of their turn, for somebody who is about to look at them.</summary>
-    public Task Settle(params string[] nodes) => Alone(async () =>
+    public async Task Settle(params string[] nodes)
     {
-        await FollowTree();
-        await Judge(await database.Query<Touch>($"select id, subject, year from duty_touch where turn = {DutyTouch.GatheringTurn} limit {Part}"));
-        var touches = await database.Query<Touch>($"select id, subject, year from duty_touch where subject in (select node from ({BranchPeople.Parts(nodes)}) p)");
-        var due = await database.Query<string>($"""
-            select n.id from node n left join duty_book b on b.node = n.id where n.id in {nodes} and {DutyReckoner.Owes} and coalesce(b.due_at, 0) <= {clock.Now()}
-            """);
-        return await Reckon(touches, due);
-    });
+        Sql gatherings = $"select id, subject, year from duty_touch where turn = {DutyTouch.GatheringTurn}";
+        Sql touched = $"select id, subject, year from duty_touch where subject in (select id from node where id in {nodes} union select node from ({BranchPeople.Parts(nodes)}) p)";
+        Sql due = $"select n.id from node n left join duty_book b on b.node = n.id where n.id in {nodes} and {DutyReckoner.Owes} and coalesce(b.due_at, 0) <= {clock.Now()}";
+        // Mostly nothing is behind, and then readers don't wait for each other.
+        if (await database.First<bool>($"""
+            select case when exists ({gatherings}) or exists ({touched}) or exists ({due})
+                or exists (select 1 from organisation_change where seq > (select r.seq from duty_run r)) then 1 else 0 end
+            """))
+        {
+            await Alone(async () =>
+            {
+                await FollowTree();
+                await Judge(await database.Query<Touch>($"{gatherings} limit {Part}"));
+                return await Reckon(await database.Query<Touch>(touched), await database.Query<string>(due));
+            });
+        }
+    }
 
     public void Dispose() => _one.Dispose();
 
@@ -135,6 +144,10 @@ public sealed partial class DutyBooks(
                 static it => $"{it.Gathering}, {it.Node}, {it.Host}, {it.Kind}, {it.OpenedAt}, {it.ClosedAt}, {it.Signed}, {it.Valid}, {it.Duties}, {it.Expected}, {it.Present}, {it.Tallied}");
         }
 
+        // Somebody who came may have been missing from another branch.
+        nodes.UnionWith((await database.Query<string>($"""
+            select distinct u.node from attendance_mark a join unseen u on u.member = a.member where a.gathering in {touches.Select(static it => it.Subject).ToArray()}
+            """)).Select(static it => (it, (int?)null)));
         return await commands.Run(changes.TouchDuties(nodes, awaited: true)) is null;
     }
 

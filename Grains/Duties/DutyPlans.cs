@@ -34,4 +34,13 @@ public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFea
 
         return plans;
     }
+
+    /// <summary>An open duty is planned once a gathering is called for it: for the groups' meetings, one in each group that has not met.</summary>
+    internal DutyLine WithPlan(DutyLine line, List<HeldGathering> plans)
+    {
+        var its = plans.FindAll(it => it.Node == line.Node && it.Serves(line.Duty) && Period.Parse(line.Period)!.Value.Holds(calendar.DateOf(it.OpenedAt)));
+        var needed = line.Duty == DutyIds.GroupMeeting ? Math.Max(1, line.Needs - line.Have) : 1;
+        return line.State == DutyState.Open && its.DistinctBy(static it => it.Host).Count() >= needed
+            ? line with { State = DutyState.Planned, Proof = its[0].Gathering, At = its[0].OpenedAt } : line;
+    }
 }

@@ -60,5 +60,10 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, H
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
 public static class DutyActions
 {
+    public const string Deny = "duty.deny-talk";
+    public const string Look = "duty.look";
     public const string Policy = "duty.policy";
+    public const string Reason = "duty.reason";
+    public const string Review = "duty.review";
+    public const string Talk = "duty.talk";
 }

@@ -1,3 +1,6 @@
+using Grains.Absences;
+using Grains.Desks;
+using Grains.Gatherings;
 using Grains.Offices;
 using Grains.Time;
 using Storage;
@@ -6,7 +9,7 @@ namespace Grains.Duties;
 
 /// <summary>Compares the duties that follow from the facts with those that are stored, and says what to write and whom to tell.</summary>
 public sealed class DutyReckoner(
-    HubDatabase database, DutyPolicies policies, DutyQueries duties, YearReader reader, Responsible responsible, HubCalendar calendar) : IFeature
+    HubDatabase database, DutyPolicies policies, DutyQueries duties, YearReader reader, UnseenReckoner unseen, Responsible responsible, HubCalendar calendar) : IFeature
 {
     /// <summary>The kind of notice that a duty has changed. Id: the node.</summary>
     public const string Notice = "duties";
@@ -48,7 +51,8 @@ public sealed class DutyReckoner(
 
         Store(changes, nodes, changed, next, now);
         var leaders = await responsible.Along(nodes.Select(static it => it.Path), now);
-        var told = changed.Select(static it => (it.Is ?? it.Was)!.Node).ToHashSet();
+        var told = changed.Select(static it => (it.Is ?? it.Was)!.Node)
+            .Concat(await unseen.Reckon(changes, [.. nodes.Select(static it => it.Id)], versions.On(today), now)).ToHashSet();
         foreach (var node in nodes.Where(it => told.Contains(it.Id)))
         {
             changes.TellPage(node.Id, Notice, node.Id);
@@ -56,7 +60,7 @@ public sealed class DutyReckoner(
 
         foreach (var (officer, node) in nodes.Where(it => told.Contains(it.Id)).SelectMany(it => leaders.Watching(it.Path), static (it, officer) => (officer, it.Id)).DistinctBy(static it => it.officer))
         {
-            changes.Tell(officer, Notice, node);
+            changes.Tell(officer, Notice, node).Tell(officer, DeskGrain.Notice, node);
         }
 
         return changes.Then(MissedNotices.Of(nodes, changed, leaders, calendar, now));
@@ -68,7 +72,9 @@ public sealed class DutyReckoner(
     private void Store(Changes changes, IReadOnlyList<DutyNode> nodes, List<(DutyLine? Was, DutyLine? Is)> changed, List<DutyLine> lines, DateTimeOffset now)
     {
         var month = Period.Of(Cycle.Month, calendar.DateOf(now));
-        var ends = lines.Where(it => it.EndsAt > now).ToLookup(static it => it.Node, static it => it.EndsAt);
+        // A gathering that ran over midnight may yet be called off, which touches nothing.
+        var ends = lines.Select(it => (it.Node, At: it.State == DutyState.ToSign && it.EndsAt <= now ? it.EndsAt + RoomLimits.LongestLength : it.EndsAt))
+            .Where(it => it.At > now).ToLookup(static it => it.Node, static it => it.At);
         foreach (var node in nodes)
         {
             var due = node.DissolvedAt is null ? ends[node.Id].Append(month.Ends(calendar)).Min() : DateTimeOffset.MaxValue;

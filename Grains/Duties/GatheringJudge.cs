@@ -112,7 +112,8 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         [.. await database.Query<string>($"select distinct a.member from attendance_mark a where a.gathering = {gathering} and {Counts}")];
 
     private Task<IReadOnlyList<Expected>> Roster(DutyGathering gathering) => database.Query<Expected>($"""
-        select r.member, r.relation, ({BranchPeople.BranchOf($"r.member", gathering.OpensAt)}) as branch from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
+        select r.member, r.relation, coalesce(({BranchPeople.BranchOf($"r.member", gathering.OpensAt)}), '') as branch
+        from roster_line r where r.gathering = {gathering.Id} and r.expected = 1
         """);
 
     /// <summary>The turnout of each branch's own people. A club and a joint activity expect nobody of a branch, so all its members count.</summary>
@@ -121,7 +122,7 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         if (gathering.Host == Hosted.Above && gathering.Type != GatheringType.JointActivity)
         {
             return gathering.Type.IsCommittee() || gathering.Type.SpansUnits() || !gathering.Subtree ? []
-                : [.. roster.Where(static it => it.Branch is not null).GroupBy(static it => it.Branch!).Select(its => (its.Key, TurnoutOf(its, came)))];
+                : [.. roster.Where(static it => it.Branch.Length > 0).GroupBy(static it => it.Branch).Select(its => (its.Key, TurnoutOf(its, came)))];
         }
 
         Sql linked = $"select branch from club_link where club = {gathering.Node} and since <= {gathering.OpensAt} and (until is null or until > {gathering.OpensAt})";
@@ -130,7 +131,7 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         return
         [
             .. (await people.At([.. branches.OfType<string>()], gathering.OpensAt)).Select(its => (its.Key, TurnoutOf(
-                its.Where(static it => Rights.IsPartyMember(it.Category)).Select(static it => new Expected(it.Member, it.Relation, null)), came))).Where(static it => it.Item2.Present > 0),
+                its.Where(static it => Rights.IsPartyMember(it.Category)).Select(static it => new Expected(it.Member, it.Relation, it.Branch)), came))).Where(static it => it.Item2.Present > 0),
         ];
     }
 
@@ -142,7 +143,7 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
         """);
 
     [method: ExplicitConstructor]
-    private sealed record Expected(string Member, Relation Relation, string? Branch);
+    private sealed record Expected(string Member, Relation Relation, string Branch);
 
     [method: ExplicitConstructor]
     private sealed record SecretaryPost(string Member, string Node, NodeKind Kind, string Path);

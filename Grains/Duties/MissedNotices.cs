@@ -20,7 +20,7 @@ internal static class MissedNotices
     {
         var (changes, paths) = (new Changes(), nodes.ToDictionary(static it => it.Id, static it => it.Path));
         // What was already over when the hub first looked is no news.
-        var told = changed.Where(it => it is { Was.State: DutyState.Open or DutyState.ToSign, Is.State: DutyState.Missed } && it.Is.EndsAt > now - Shown)
+        var told = changed.Where(static it => it is { Was.State: DutyState.Open or DutyState.ToSign, Is.State: DutyState.Missed })
             .Select(it => (it.Is!.Node, Month: MonthOf(it.Is))).Distinct()
             .SelectMany(it => leaders.Acting(paths[it.Node]).Union(leaders.Above(paths[it.Node])), static (it, member) => (it.Node, it.Month, Member: member)).ToList();
         Sql once = $"on conflict do nothing";

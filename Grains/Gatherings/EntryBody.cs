@@ -42,7 +42,7 @@ internal sealed partial class StoredJson : JsonSerializerContext
         {
             new JsonStringEnumConverter<Electorate>(), new JsonStringEnumConverter<ClipKind>(),
             new JsonStringEnumConverter<VoteRule>(), new JsonStringEnumConverter<VoteMethod>(), new JsonStringEnumConverter<VoteState>(),
-            new JsonStringEnumConverter<Presence>(), new JsonStringEnumConverter<Capacity>(),
+            new JsonStringEnumConverter<Presence>(), new JsonStringEnumConverter<Capacity>(), new JsonStringEnumConverter<GatheringType>(),
         },
     });
 }

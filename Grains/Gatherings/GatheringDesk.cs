@@ -1,14 +1,16 @@
 using Dapper;
 using Grains.Desks;
+using Grains.Duties;
 using Grains.Minutes;
 using Grains.Rules;
+using Grains.Time;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Gatherings;
 
 /// <summary>What gatherings leave to officers: minutes to sign, flags and appeals to decide.</summary>
-public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals) : IFeature, IDesk
+public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, DutyPolicies policies, HubCalendar calendar) : IFeature, IDesk
 {
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -25,7 +27,8 @@ public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals) : I
             where g.summoner = {officer.Member} or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
             order by w.at, g.id limit {Paging.Most}
             """, cancellation);
-        return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(static it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, null))
+        var signDays = minutes.Count == 0 ? 0 : (await policies.Versions(cancellation)).On(calendar.DateOf(now)).SignDays;
+        return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, it.At.AddDays(signDays)))
             .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At))));
     }
 

@@ -173,6 +173,12 @@ internal sealed partial class Room : ITalk
     public void Sign(Draft draft, MinutesVersion signed)
     {
         draft.Add(Minutes = signed);
+        if (signed.Body.Record?.Served is { } served)
+        {
+            Charter = Charter with { Type = served.Kind };
+            draft.Add(served);
+        }
+
         draft.Add(new GatheringTouched());
         if (Terms.State == GatheringState.Closed)
         {

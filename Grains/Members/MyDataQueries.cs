@@ -36,6 +36,21 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select n.name as organisation, o.role, o.since, o.until from office o join node n on n.id = o.node
             where o.member = @Member order by o.since
             """),
+        new("talks", "谈心谈话", ["talk"], """
+            select day, case when officer = @Member then 1 else 0 end as entered, denied_at from talk where member = @Member or officer = @Member order by at
+            """),
+        new("activistReviews", "积极分子考察记录", ["activist_review"], """
+            select day, text from activist_review where member = @Member order by day
+            """),
+        new("unseen", "未参加组织生活", ["unseen"], """
+            select since, missed, line_at, case_at from unseen where member = @Member
+            """),
+        new("unseenAnswers", "未参加的答复", ["unseen_answer"], """
+            select answer, at, until from unseen_answer where member = @Member order by at
+            """),
+        new("dutyNotices", "任务未完成的通知", ["duty_notice"], """
+            select n.name as organisation, d.month from duty_notice d join node n on n.id = d.node where d.member = @Member order by d.month
+            """),
         new("suggestedCandidates", "推荐的人选", ["election_suggestion"], """
             select election, count(*) as names from election_suggestion where member = @Member group by election order by election
             """),

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Rules;
 using Storage;
@@ -46,7 +47,11 @@ public sealed record MinutesBody(
 
 /// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]
-public sealed record MinutesRecord([property: Id(0)] Counts Counts, [property: Id(1)] MinutesPerson[] People, [property: Id(2)] MinutesQuote[] Quotes);
+public sealed record MinutesRecord([property: Id(0)] Counts Counts, [property: Id(1)] MinutesPerson[] People, [property: Id(2)] MinutesQuote[] Quotes)
+{
+    [Id(3)]
+    public ServedDuties? Served { get; init; }
+}
 
 /// <summary>A message that the signer picked.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-quote")]

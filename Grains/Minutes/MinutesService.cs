@@ -1,3 +1,4 @@
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Plans;
 using Grains.Rules;
@@ -9,7 +10,10 @@ namespace Grains.Minutes;
 
 /// <summary>Signs the draft, or amends signed minutes with a reason (≤200 code points).</summary>
 /// <param name="Messages">Up to five messages of a 闪聚 to quote, by seq.</param>
-public sealed record SignMinutes(int Version, string? Remarks, [Optional] string? Reason, [Optional] long[]? Messages);
+/// <param name="Duties">The duties that it serves, three at most; those it has or that are proposed if absent.</param>
+/// <param name="Type">Another kind, where the one on record is wrong.</param>
+public sealed record SignMinutes(
+    int Version, string? Remarks, [Optional] string? Reason, [Optional] long[]? Messages, string[]? Duties = null, GatheringType? Type = null);
 
 /// <summary>A decision that was noted without a vote (未经表决).</summary>
 public sealed record NotedDecision(string Id, string Text);
@@ -18,7 +22,8 @@ public sealed record NotedDecision(string Id, string Text);
 public sealed record MinutesItem(int Number, string Title, string Gist, NotedDecision[] Decisions, VoteRecord[] Votes);
 
 /// <summary>Puts the minutes together from the meeting's records, and signs them.</summary>
-public sealed class MinutesService(HubDatabase database, MinutesRoll roll, LogQueries log, VoteQueries votes, IGrainFactory grains, HubCalendar calendar) : IFeature
+public sealed class MinutesService(
+    HubDatabase database, MinutesRoll roll, LogQueries log, VoteQueries votes, DutyProofs proofs, IGrainFactory grains, HubCalendar calendar) : IFeature
 {
     private const int MaxQuotes = 5;
 
@@ -38,8 +43,10 @@ public sealed class MinutesService(HubDatabase database, MinutesRoll roll, LogQu
             return new SignAnswer(Rulebook.MinutesNotClosed, null);
         }
 
-        return await Pick(meeting.Charter, latest, asked.Messages) is { } quotes
-            ? await grains.GetGrain<IGatheringGrain>(meeting.Charter.Id).Sign(by, asked.Version, asked.Remarks ?? "", asked.Reason, await Current(meeting) with { Quotes = quotes })
+        var (refusal, served) = await proofs.Confirm(by, meeting.Charter, asked.Type, asked.Duties);
+        return refusal is not null ? new SignAnswer(refusal, null)
+            : await Pick(meeting.Charter, latest, asked.Messages) is { } quotes
+            ? await grains.GetGrain<IGatheringGrain>(meeting.Charter.Id).Sign(by, asked.Version, asked.Remarks ?? "", asked.Reason, await Current(meeting) with { Quotes = quotes, Served = served })
             : new SignAnswer(Rulebook.MinutesQuotes, null);
     }
 

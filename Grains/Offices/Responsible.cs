@@ -1,3 +1,4 @@
+using Grains.Rules;
 using Storage;
 
 namespace Grains.Offices;
@@ -6,10 +7,16 @@ namespace Grains.Offices;
 public sealed class Responsible(HubDatabase database) : IFeature
 {
     /// <summary>Ids of the organisations for which the member has to act. Groups are left out: they count to their branch.</summary>
-    public static Sql Nodes(string member, DateTimeOffset now) => $"""
+    public static Sql Nodes(string member, DateTimeOffset now) => From($"o.member = {member}", now);
+
+    /// <summary>The same, by the posts that the actor comes with.</summary>
+    public static Sql Nodes(Actor officer, DateTimeOffset now) =>
+        From($"o.member = {officer.Member} and o.node in {officer.Offices.Select(static it => it.Node).ToArray()}", now);
+
+    private static Sql From(Sql posts, DateTimeOffset now) => $"""
         with recursive acts (id) as (
             select o.node from office o
-            where o.member = {member} and {Leads(now)} and (o.role = 'Secretary' or not exists (
+            where {posts} and {Leads(now)} and (o.role = 'Secretary' or not exists (
                 select 1 from office s where s.node = o.node and s.role = 'Secretary' and s.ended_at is null and (s.until is null or s.until > {now})))
             union
             select n.id from acts join node n on n.parent = acts.id

@@ -447,7 +447,7 @@ public static class Rulebook
     public static readonly Refusal AdmissionNotHistory = new("admission.not-history", "只有本人进入系统之前已经审批的事项才能按纸质材料补录。此后召开的会议请用“事后录入”，由监票人确认票数。", "Only what was approved before the person was in the hub can be entered from paper. Enter later meetings as late entries, where scrutineers confirm the count.");
     public static readonly Refusal AdmissionApprover = new("admission.approver", "须由有审批权的党委办理。", "Only the approving committee can do this.", 403);
     public static readonly Refusal LateKind = new("late-entry.kind", "闪聚和联合活动不能事后录入。", "Flash gatherings and joint activities can't be entered afterwards.");
-    public static readonly Refusal LateTime = new("late-entry.time", "事后录入的会议须已经结束，且在 90 天以内。", "A meeting entered later must have ended, no more than 90 days ago.", 400);
+    public static readonly Refusal LateTime = new("late-entry.time", "事后录入的会议须已经结束，且在 7 天以内。", "A meeting entered later must have ended, and begun no more than 7 days ago.", 400);
     public static readonly Refusal LatePeople = new("late-entry.people", "请从应到人员中勾选到会的人；民主生活会须有三分之二以上到会。", "Tick the people who came from among those expected. A democratic life meeting needs two thirds of them.", 400);
 
     // Policies of the whole organisation
@@ -701,7 +701,20 @@ public static class Rulebook
     public static readonly Refusal SearchLong = new("search.long", "要找的内容最多 100 个字。", "Search for at most 100 characters.", 400);
 
     // Duties, and members who were not seen
-    public static readonly Refusal DutyPolicyVersion = new("duty.policy-version", "别人刚改过任务清单，请看过新的一版再改。", "Somebody has just changed the list of duties. Look at the new version first.", 409);
+    public static readonly Refusal DutiesMost = new("duty.most", "一次会议最多计为三项任务。", "One gathering serves at most three duties.", 400);
+    public static readonly Refusal DutyNotNamed = new("duty.not-named", "只能计为会议类型、主题、议程或记录里写到的任务。", "A gathering serves only the duties that its kind, topic, agenda or notes name.", 400);
+    public static readonly Refusal DutyKind = new("duty.kind", "只能改为应到人员相同、你有权召集的类型；有表决的会议和在线开的生活会不能改。", "The kind can change only to one that expects the same people and that you may call. A meeting with votes keeps its kind, and so does a life meeting held in Hub.", 400);
+    public static readonly Refusal DutyNoGathering = new("duty.no-gathering", "这项任务现在不需要安排会议。", "This duty needs no gathering to be planned now.");
+    public static readonly Refusal DutyNotMissed = new("duty.not-missed", "只有未完成的任务才需要说明原因。", "Only a missed duty takes a reason.");
+    public static readonly Refusal DutyReasonGiven = new("duty.reason-given", "已经有人先说明了原因，页面上写着是谁。", "Somebody has given a reason first. The page says who.");
+    public static readonly Refusal DutySelf = new("duty.self", "关于你自己的记录，要由别人来记。", "Somebody else has to record what is about you.", 403);
+    public static readonly Refusal TalkDenied = new("duty.talk-denied", "对方已否认今天的谈话。", "The other person has denied today’s talk.");
+    public static readonly Refusal ReviewText = new("duty.review-text", "请写下考察意见，最多 500 个字。", "Write the review, in at most 500 characters.", 400);
+    public static readonly Refusal UnseenOver = new("unseen.over", "这条记录已经结束，不用再处理。", "This line has ended. Nothing needs doing.");
+    public static readonly Refusal UnseenAnswered = new("unseen.answered", "已经有人先答复了，页面上写着是谁。", "Somebody has answered first. The page says who.");
+    public static readonly Refusal UnseenLeave = new("unseen.leave", "请选一个从今天起两年以内的日期。", "Choose a day from today, within two years.", 400);
+    public static readonly Refusal SeenPolicyOwn = new("unseen.policy-own", "这由本支部的书记或副书记决定。", "The branch’s own secretary or deputy decides this.", 403);
+    public static readonly Refusal DutyPolicyVersion = new("duty.policy-version", "别人刚改过这项规定，请看过新的一版再改。", "Somebody has just changed this policy. Look at the new version first.", 409);
     public static readonly Refusal DutyPolicySource = new("duty.policy-source", "请写明依据，最多 500 个字。", "Name the source, in at most 500 characters.", 400);
     public static readonly Refusal DutyPolicyStart = new("duty.policy-start", "修改从某月 1 日起生效，最早下个月，最晚两年内。", "A change starts on the first of a month: next month at the earliest, and within two years.", 400);
     public static readonly Refusal DutyPolicyFigures = new("duty.policy-figures", "时长 5 至 240 分钟，签署 1 至 30 天，比例 1 至 100，月数 1 至 24，且提醒不晚于待处理。", "Length: 5 to 240 minutes. Signing: 1 to 30 days. Share: 1 to 100. Months: 1 to 24, and the line comes no later than the case.", 400);

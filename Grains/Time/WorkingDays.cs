@@ -14,6 +14,8 @@ public sealed class WorkingDays(HubCalendar calendar, IEnumerable<DateOnly> holi
     public bool IsWorking(DateOnly day) =>
         _worked.Contains(day) || (day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday) && !_holidays.Contains(day));
 
+    public bool IsHoliday(DateOnly day) => _holidays.Contains(day) && !_worked.Contains(day);
+
     /// <summary>The end of the <paramref name="days"/>-th working day after the day of <paramref name="from"/>; at least the first.</summary>
     public DateTimeOffset EndOf(DateTimeOffset from, int days)
     {

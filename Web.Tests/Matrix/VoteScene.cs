@@ -50,6 +50,7 @@ public sealed record VoteScene(string Meeting = "g-none")
     public string? Target(string path) => path.Split('/') switch
     {
         [_, _, "exclusions", _] => $"/api/exclusions/{Exclusion}",
+        [_, _, "unseen", _, var step] => $"/api/unseen/{Tenant.Spare.Id}/{step}",
         [_, _, "gatherings", _, "votes", _, var step] => $"/api/gatherings/{Meeting}/votes/{(step == "names" ? Closed : Open)}/{step}",
         [_, _, "gatherings", _, var part] when Parts.Contains("/" + part) => $"/api/gatherings/{Meeting}/{part}",
         _ => null,
@@ -63,6 +64,11 @@ public sealed record VoteScene(string Meeting = "g-none")
         "POST /api/gatherings/{id}/votes/{vote}/count" => """{"issued":0,"returned":0,"valid":0,"invalid":0,"lines":[]}""",
         "POST /api/gatherings/{id}/announced-votes" or "POST /api/gatherings/{id}/opinions" => """{"subject":"m-none","on":true,"choice":"aye"}""",
         "POST /api/nodes/{id}/late-entries" => $$"""{"requestId":"{{Moves.Request()}}","type":"branchMeeting"}""",
+        "POST /api/nodes/{id}/duties/reason" => $$"""{"requestId":"{{Moves.Request()}}","reason":"busy"}""",
+        "POST /api/nodes/{id}/talks" => $$"""{"requestId":"{{Moves.Request()}}","member":"{{Tenant.Spare.Id}}"}""",
+        "POST /api/nodes/{id}/activist-reviews" => $$"""{"requestId":"{{Moves.Request()}}","member":"{{Tenant.Activist.Id}}"}""",
+        "POST /api/duty-policy" or "POST /api/nodes/{id}/seen-policy" or "POST /api/unseen/{id}/answer" or "POST /api/me/life/contact" or "POST /api/me/talks/{id}/deny" =>
+            $$"""{"requestId":"{{Moves.Request()}}","declines":true}""",
         "POST /api/nodes/{id}/exclusions" => $$"""{"requestId":"{{Moves.Request()}}","member":"{{Tenant.Spare.Id}}","ground":"abroad"}""",
         "POST /api/exclusions/{id}" => $$"""{"requestId":"{{Moves.Request()}}","state":"declined"}""",
         "POST /api/meeting-policy" or "POST /api/nodes/{id}/phone-votes" or "POST /api/members/{id}/introducers" or "POST /api/members/{id}/review" =>

@@ -1,3 +1,4 @@
+using Grains.Duties;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Organisation;
@@ -44,7 +45,7 @@ public sealed class ProceedingsRoutes : IRoutes
             Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)));
     }
 
-    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, ProceedingsQueries proceedings)
+    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, DutyProofs proofs)
     {
         if (entrance is not { Officer: true, Gathering: { Charter: var charter, Terms: var terms } })
         {
@@ -56,7 +57,7 @@ public sealed class ProceedingsRoutes : IRoutes
             terms.Proceedings.Chair ?? new NamedPerson(charter.Summoner, charter.SummonerName),
             [.. committee.Where(it => RosterScope.MayChair(charter, it)).Select(NamedPerson.Of)],
             await summoning.Gaps(charter),
-            terms.State is GatheringState.Closed or GatheringState.Signed ? await proceedings.Proof(charter, terms) : null);
+            terms.State is GatheringState.Closed or GatheringState.Signed ? await proofs.Of(entrance.Actor, charter) : null);
     }
 
     private static async Task<Answer<IReadOnlyList<ItemGist>>> Gists(Entrance? entrance, ProceedingsQueries proceedings) =>

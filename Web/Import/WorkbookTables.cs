@@ -12,7 +12,7 @@ namespace Web.Import;
 /// </summary>
 internal sealed class WorkbookTables : IDisposable
 {
-    private const int SheetsMost = 100;
+    private const int SheetsMost = 200;
     /// <summary>Unpacked size of all sheets together: a million people are some 400 MB.</summary>
     private const long SheetsSizeMost = 512L << 20;
     /// <summary>Unpacked size of the shared texts, of which all are held.</summary>

@@ -1,6 +1,8 @@
+using Grains.Absences;
 using Grains.Accounts;
 using Grains.Corrections;
 using Grains.Development;
+using Grains.Duties;
 using Grains.Elections;
 using Grains.Inbox;
 using Grains.Lessons;
@@ -29,7 +31,8 @@ public sealed class NoticeRoutes : IRoutes
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
     NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
-    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, Invitations invitations, TimeProvider clock) : IFeature
+    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections,
+    LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
     private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
@@ -67,6 +70,12 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.Election, it.Subject, it.Node, it.NodeName, it.At) { Election = it.News }),
             .. (by.Relation == Relation.Registered ? null : await invitations.Open(member, clock.Now(), cancellation)) is { Answer: null } invitation && invitation.At > since
                 ? [new NoticeView(NoticeKind.TransferInvitation, invitation.Transfer, "", "", invitation.At) { Title = invitation.TargetName }] : Array.Empty<NoticeView>(),
+            .. (await lateEntries.Listing(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.EnteredLate, it.Id, "", "", it.At) { Title = it.Topic, OpensAt = it.HeldAt }),
+            .. (await duties.Talks(member, cancellation)).Where(it => it is { Entered: false, Denied: false } && it.At > since).Select(static it =>
+                new NoticeView(NoticeKind.Talk, it.Id, "", "", it.At) { Name = it.With }),
+            .. new[] { await unseen.One(member, clock.Now()) }.OfType<UnseenMember>().Select(static it =>
+                new NoticeView(NoticeKind.Unseen, it.Node, it.Node, it.NodeName, it.LineAt)),
             .. (await notices.AccountChanges(member, since, cancellation)).Select(static it =>
                 new NoticeView(KindOf(it), $"{it.Id}", it.Node, it.NodeName, it.At) { Name = it.ByName }),
             .. (await notices.FactorDue(member, cancellation)).Select(static due =>
@@ -159,6 +168,12 @@ public enum NoticeKind
     Census,
     /// <summary>A consultation has waited for the officer beyond the limit.</summary>
     Late,
+    /// <summary>A gathering that was entered later lists the member as present.</summary>
+    EnteredLate,
+    /// <summary>An officer has recorded a talk with the member.</summary>
+    Talk,
+    /// <summary>The member has not been seen at organisational life for a long time.</summary>
+    Unseen,
 }
 
 /// <summary>How a hidden message of the reader's own stands: hidden, under appeal, restored, or hidden for good.</summary>

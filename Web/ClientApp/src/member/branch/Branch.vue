@@ -17,6 +17,7 @@ import PageLinks from '@/shared/components/PageLinks.vue'
 import QrButton from '@/member/data/QrButton.vue'
 import Facts from './Facts.vue'
 import Schedule from './Schedule.vue'
+import ThisMonth from './ThisMonth.vue'
 
 /** A node of the tree. Nothing here is polled: the hub says when it has to be read again. */
 const props = defineProps<{ id: string }>()
@@ -64,6 +65,7 @@ useEvent('news', (news) => {
           </div>
         </header>
         <Schedule :node="node" @changed="load" />
+        <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />
       </template>
     </div>
     <div v-if="node" class="stack">

@@ -10,6 +10,7 @@ const words: typeof zh = {
   relation: 'Membership',
   people: 'Members',
   planned: 'Planned',
+  month: { title: 'This month ({month})', done: 'Done', held: 'Held' },
   nothing: 'Nothing at the moment',
   officers: 'Officers',
   children: 'Subordinate organisations',

@@ -5,6 +5,7 @@ import { LIMITS, type Brief, type Minutes } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import PickMessages from './PickMessages.vue'
+import ServedDuties from './ServedDuties.vue'
 
 /** Signs a draft, or amends what is signed: an amendment names its reason and becomes a version of its own. */
 const props = defineProps<{ brief: Brief; minutes: Minutes }>()
@@ -13,6 +14,8 @@ const { t } = useFormat()
 const signed = computed(() => !!props.minutes.signedAt)
 const remarks = ref(props.minutes.remarks)
 const messages = ref(props.minutes.quotes.map((it) => it.seq))
+const duties = ref<string[]>()
+const kind = ref(props.brief.type)
 const asking = ref(false)
 const open = ref(!signed.value)
 
@@ -24,6 +27,8 @@ async function save(reason: string) {
       remarks: remarks.value.trim(),
       reason: reason || undefined,
       messages: messages.value,
+      duties: duties.value,
+      type: kind.value,
     },
     { id: props.brief.id },
   )
@@ -48,6 +53,7 @@ async function save(reason: string) {
           data-testid="minutes-remarks"
         />
       </div>
+      <ServedDuties v-model:duties="duties" v-model:kind="kind" :brief="brief" :signed="signed" />
       <PickMessages v-if="brief.type === 'flash'" v-model="messages" :gathering="brief.id" />
       <button type="button" class="button primary wide" data-testid="minutes-sign" @click="asking = true">
         {{ t(signed ? 'minutes.edit.amendSubmit' : 'minutes.edit.sign') }}

@@ -62,6 +62,10 @@ const words: typeof zh = {
     remarks: 'Remarks',
     remarksHint: 'Once signed this can only be amended',
     pick: 'Quote messages ({n}/{max})',
+    kind: 'Kind of meeting',
+    duties: 'This meeting counts as (three at most)',
+    lacks:
+      'It won’t count as {duties}: fewer than half came, it lasted under {n} minutes, or the secretary missed the debrief.',
     sign: 'Sign',
     signAsk:
       'Signed minutes cannot change. An amendment is saved as a new version, and the old one stays readable.',

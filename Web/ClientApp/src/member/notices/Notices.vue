@@ -45,6 +45,9 @@ const links: typeof paths = {
   invited: meetingPath,
   cancelled: meetingPath,
   proposalAnswered: meetingPath,
+  enteredLate: (it) => `/minutes/${it.id}`,
+  talk: () => '/me/life',
+  unseen: () => '/me/life',
   markAnswered: (it) => `/minutes/${placeOf(it)}`,
   hidden: (it) => talkPath(placeOf(it)),
   approved: () => '/me/rights',
@@ -78,7 +81,18 @@ const look = () => void tell().catch(() => undefined)
 onMounted(() => document.addEventListener('visibilitychange', look))
 onUnmounted(() => document.removeEventListener('visibilitychange', look))
 useLiveRead(
-  ['me', 'moderation', 'plan', 'answered', 'lesson', 'suggestion', 'training', 'correction', 'election-news'],
+  [
+    'me',
+    'moderation',
+    'plan',
+    'answered',
+    'lesson',
+    'suggestion',
+    'training',
+    'correction',
+    'election-news',
+    'life',
+  ],
   () => void load(),
 )
 

@@ -3,6 +3,9 @@ import type zh from './words.zh'
 const words: typeof zh = {
   title: 'Notifications',
   new: 'New',
+  enteredLate: '“{title}” ({time}) was entered later and lists you as present. You can object',
+  talk: '{name} recorded a talk with you',
+  unseen: 'We haven’t seen you at a gathering for a while',
   training: {
     offered: 'Your branch suggests “{title}”',
     placed: 'You now have a place in “{title}”',

@@ -1,6 +1,9 @@
 export default {
   title: '通知',
   new: '新',
+  enteredLate: '“{title}”（{time}）是事后录入的，记了你到会。不对可以提出异议',
+  talk: '{name}记录了与你的一次谈心谈话',
+  unseen: '有一段时间没在组织生活中见到你了',
   training: {
     offered: '支部向你推荐了“{title}”',
     placed: '候补成功，你已有“{title}”的名额',

@@ -144,7 +144,7 @@ const words: typeof zh = {
   },
   late: {
     title: 'Enter a past meeting',
-    how: 'For a meeting held without Hub. Record who came, then enter its votes, then sign the minutes.',
+    how: 'For a meeting held without Hub in the last 7 days. Record who came, then enter its votes, then sign the minutes.',
     kind: 'Kind of meeting',
     topic: 'Topic',
     place: 'Place',
@@ -153,7 +153,10 @@ const words: typeof zh = {
     agenda: 'Agenda (one item a line)',
     came: 'Who came ({n} of {all})',
     all: 'Tick all',
-    final: 'After saving, the time and the attendance can’t be edited.',
+    excused: 'Absentees who were excused',
+    decisions: 'Decisions taken without a vote (one a line)',
+    final:
+      'After saving, the time and the attendance can’t be edited. Everyone listed as present is told, and can object.',
     save: 'Save the meeting',
     votes: 'Enter votes',
   },

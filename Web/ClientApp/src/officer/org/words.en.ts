@@ -1,5 +1,10 @@
 import type zh from './words.zh'
 
+const unplanned = (duty: string) => ({
+  one: `${duty}: none planned`,
+  many: `${duty}: none planned. {n} duties are open`,
+})
+
 const words: typeof zh = {
   title: 'Desk',
   waits: '1 thing waits for you | {n} things wait for you',
@@ -15,6 +20,47 @@ const words: typeof zh = {
     many: '{n} membership resolutions need approval',
     act: 'Read',
     line: 'The committee votes on each one in its meeting',
+  },
+  duty: {
+    ...unplanned('{title}'),
+    act: 'Plan as last time',
+    line: '',
+    branchMeeting: unplanned('Members’ meeting'),
+    lesson: unplanned('Party lesson'),
+    themeDay: unplanned('Theme day'),
+    committeeMeeting: unplanned('Committee meeting'),
+    groupMeeting: unplanned('Group meetings'),
+    life: unplanned('Organisational life meeting'),
+    debrief: unplanned('Secretary’s debrief'),
+    secretaryLesson: unplanned('Lesson by the secretary'),
+    talks: { ...unplanned('Talks with members'), one: 'Some members have had no talk yet', act: 'See who' },
+    reviews: {
+      ...unplanned('Review of activists'),
+      one: 'Some activists have no review yet',
+      act: 'See who',
+    },
+    bulletin: { ...unplanned('Bulletin'), act: 'Draft it' },
+    evaluation: { ...unplanned('Evaluation of members'), act: 'Arrange it' },
+  },
+  dutyMissed: {
+    one: '{title} missed a duty',
+    many: '{n} duties were missed',
+    act: 'Give a reason',
+    line: 'Nothing is made up for. After 14 days it is only in the ledger',
+  },
+  unseen: {
+    one: '1 member has not been seen for months',
+    many: '{n} members have not been seen for months',
+    act: 'See who',
+    line: '',
+    asks: { one: 'A member who was not seen asks to be contacted', line: 'Somebody asks to be contacted' },
+    case: { line: 'There is a case for the branch to decide' },
+  },
+  absent: {
+    one: '1 person was absent without excuse last time',
+    many: '{n} people were absent without excuse last time',
+    act: 'See who',
+    line: '',
   },
   exclusion: {
     one: '{title} asks to exclude absent voters',

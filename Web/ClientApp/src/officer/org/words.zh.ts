@@ -1,3 +1,5 @@
+const unplanned = (duty: string) => ({ one: `${duty}还没有安排`, many: `${duty}等 {n} 项任务还没有安排` })
+
 export default {
   title: '工作台',
   waits: '有 {n} 件事等你',
@@ -14,6 +16,38 @@ export default {
     act: '看决议',
     line: '须在党委会上逐个表决',
   },
+  duty: {
+    ...unplanned('{title}'),
+    act: '按上次安排',
+    line: '',
+    branchMeeting: unplanned('党员大会'),
+    lesson: unplanned('党课'),
+    themeDay: unplanned('主题党日'),
+    committeeMeeting: unplanned('支委会'),
+    groupMeeting: unplanned('党小组会'),
+    life: unplanned('组织生活会'),
+    debrief: unplanned('书记述职'),
+    secretaryLesson: unplanned('书记讲党课'),
+    talks: { ...unplanned('谈心谈话'), one: '还有党员没有谈心谈话', act: '看名单' },
+    reviews: { ...unplanned('积极分子考察'), one: '还有积极分子没有考察记录', act: '看名单' },
+    bulletin: { ...unplanned('党务公开'), act: '去起草' },
+    evaluation: { ...unplanned('民主评议'), act: '去组织' },
+  },
+  dutyMissed: {
+    one: '{title}有 1 项任务未完成',
+    many: '{n} 项任务未完成',
+    act: '说明原因',
+    line: '不用补开，14 天后只留在台账里',
+  },
+  unseen: {
+    one: '1 位党员长期没有参加组织生活',
+    many: '{n} 位党员长期没有参加组织生活',
+    act: '看名单',
+    line: '',
+    asks: { one: '1 位长期未参加的党员请你联系', line: '有人请你联系' },
+    case: { line: '有人需要支部核实研究' },
+  },
+  absent: { one: '上次有 1 人无故缺席', many: '上次有 {n} 人无故缺席', act: '看名单', line: '' },
   exclusion: {
     one: '{title}报请部分党员不计入应到',
     many: '{n} 个组织报请部分党员不计入应到',

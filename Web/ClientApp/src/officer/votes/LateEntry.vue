@@ -21,7 +21,16 @@ const desk = useResource(async () => (await readSummonNodes()).filter((it) => it
 const nodes = desk.data
 const node = ref('')
 const kind = ref<KindOffer>()
-const form = ref({ topic: '', place: '', start: '', minutes: 60, agenda: '', present: [] as string[] })
+const form = ref({
+  topic: '',
+  place: '',
+  start: '',
+  minutes: 60,
+  agenda: '',
+  decisions: '',
+  present: [] as string[],
+  excused: [] as string[],
+})
 const offer = useResource(async () =>
   node.value ? (await get('/api/nodes/{id}/meeting-kinds', { id: node.value })).kinds : [],
 )
@@ -35,6 +44,8 @@ const kinds = computed(
   () => offer.data.value?.filter((it) => !it.refusal && !LIVE_ONLY.includes(it.type)) ?? [],
 )
 const people = computed(() => preview.data.value ?? [])
+const absent = computed(() => people.value.filter((it) => !form.value.present.includes(it.member)))
+const linesOf = (text: string) => text.split('\n').filter((it) => it.trim())
 
 watch(nodes, (all) => (node.value = all?.[0]?.id ?? ''))
 watch(node, () => offer.load())
@@ -52,13 +63,19 @@ watch(people, (all) => {
 const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
   const { start, agenda, ...rest } = form.value
   const { type, votes } = kind.value!
-  const items = agenda
-    .split('\n')
-    .filter((it) => it.trim())
-    .map((title) => ({ title }))
+  const items = linesOf(agenda).map((title) => ({ title }))
+  const excused = rest.excused.filter((member) => absent.value.some((it) => it.member === member))
   const { id } = await post(
     '/api/nodes/{id}/late-entries',
-    { ...rest, requestId, type, heldAt: fromField(start), agenda: items },
+    {
+      ...rest,
+      requestId,
+      type,
+      heldAt: fromField(start),
+      agenda: items,
+      excused,
+      decisions: linesOf(rest.decisions),
+    },
     { id: node.value },
   )
   await router.push(votes ? `/votes/${id}` : `/minutes/${id}`)
@@ -125,6 +142,19 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
           </label>
         </div>
       </fieldset>
+      <fieldset v-if="form.present.length && absent.length">
+        <legend class="legend">{{ t('votes.late.excused') }}</legend>
+        <div class="choices">
+          <label v-for="it in absent" :key="it.member" class="choice">
+            <input v-model="form.excused" type="checkbox" :value="it.member" />
+            <span>{{ it.name }}</span>
+          </label>
+        </div>
+      </fieldset>
+      <label class="field">
+        <span>{{ t('votes.late.decisions') }}</span>
+        <textarea v-model="form.decisions" class="input" rows="3" />
+      </label>
       <p class="small quiet">{{ t('votes.late.final') }}</p>
       <RefusalNote :refusal="refusal ?? offer.refusal.value ?? preview.refusal.value" />
       <button class="button primary" :aria-busy="busy" data-testid="late-save">

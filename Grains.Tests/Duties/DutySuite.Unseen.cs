@@ -1,0 +1,109 @@
+using Grains.Absences;
+using Grains.Desks;
+using Grains.Duties;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Grains.Rules;
+using Grains.Tests.Relations;
+using Grains.Tests.Storage;
+using Grains.Time;
+using Grains.Transfers;
+using static Grains.Gatherings.GatheringType;
+
+namespace Grains.Tests.Duties;
+
+/// <summary>Members who were not seen.</summary>
+public abstract partial class DutySuite
+{
+    [Fact]
+    public async Task Seen_on_30_November_a_member_gets_a_line_on_28_February_and_a_case_after_6_months_and_3_absences_if_registered_here()
+    {
+        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 3, others: 1);
+        var (absent, excused, pocket) = (year.Members[1], year.Members[2], year.Members[3]);
+        await year.Hold("2025-11-30 16:00", ThemeDay, year.Members);
+        year.Go("2026-03-10 10:00");
+        Assert.Null(await Unseen(year, absent));
+
+        await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary], excused: [excused]);
+        Assert.Equal(2, (await year.Line(year.Secretary, MatterKind.Absent))?.Count);
+        year.Go("2026-02-27 23:59");
+        Assert.Null(await Unseen(year, absent));
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        year.Go("2026-02-28 00:00");
+        Assert.True(await Unseen(year, absent) is { Missed: 1, IsCase: false });
+        Assert.Equal(2, (await year.Line(year.Secretary, MatterKind.Unseen))?.Count);
+
+        await year.Hold("2026-03-20 16:00", ThemeDay, [year.Secretary], excused: [excused]);
+        year.Go("2026-05-30 00:00");
+        Assert.False((await Unseen(year, absent))!.IsCase);
+        await year.Hold("2026-05-30 16:00", ThemeDay, [year.Secretary], excused: [excused]);
+        Assert.Equal((true, false, null), ((await Unseen(year, absent))!.IsCase, (await Unseen(year, pocket))!.IsCase, await Unseen(year, excused)));
+        Assert.Equal(3, (await year.Get<UnseenQueries>().Missed((await Unseen(year, absent))!)).Count);
+
+        var charter = year.Charter("2026-06-01 16:00", Flash);
+        var open = await year.Plan(charter);
+        await open.OpenAsync(year.Get<IGatheringStore>());
+        await open.TellAsync(charter.OpensAt, new Enter(absent, "d"));
+        Assert.Null(await Unseen(year, absent));
+    }
+
+    [Fact]
+    public async Task A_contact_quiets_the_line_for_30_days_the_member_can_wake_it_a_leave_starts_the_time_anew_and_a_move_opens_a_transfer()
+    {
+        var year = await YearScene.Found(hub, Before, registered: 2);
+        var (member, service) = (year.Members[1], year.Get<UnseenService>());
+        await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
+        year.Go("2026-03-10 10:00");
+        Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
+
+        Assert.Equal(Rulebook.NotFound, await Answer(member, UnseenAnswer.Contacted));
+        Assert.Equal((null, Rulebook.UnseenAnswered), (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted)));
+        year.Go("2026-04-09 09:59");
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Unseen));
+        year.Go("2026-04-09 10:01");
+        Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
+        Assert.Null(await Answer(year.Secretary, UnseenAnswer.Searching) ?? await service.AskContact(member, new AskContact(People.Request())));
+        Assert.Equal("asks", (await year.Line(year.Secretary, MatterKind.Unseen))?.Variant);
+
+        Assert.Null(await Answer(year.Secretary, UnseenAnswer.Leave, new DateOnly(2026, 5, 31)));
+        Assert.Null(await Unseen(year, member));
+        await year.Hold("2026-06-19 16:00", ThemeDay, [year.Secretary]);
+        year.Go("2026-08-30 10:00");
+        Assert.Null(await Unseen(year, member));
+        year.Go("2026-08-31 10:00");
+        Assert.Null(await service.Move(year.Secretary, member.Member, new BeginTransfer(People.Request(), Scene.Id("t-"), null, "外地支部", TransferReason.Work, null, null, null)));
+        Assert.Equal((true, null), ((await Unseen(year, member))!.Moving, await year.Line(year.Secretary, MatterKind.Unseen)));
+
+        Task<Refusal?> Answer(Actor by, UnseenAnswer answer, DateOnly? until = null) => service.Answer(by, member.Member, new AnswerUnseen(People.Request(), answer, until));
+    }
+
+    [Fact]
+    public async Task Presence_in_a_club_and_catching_up_count_as_seen_but_a_club_no_longer_once_the_branch_declines()
+    {
+        var year = await YearScene.Found(hub, Before);
+        var club = YearScene.Node(null, NodeKind.LifeGroup, "l-");
+        var leader = (await year.Add(club, 1, leader: Role.Secretary))[0];
+        var (early, late, caughtUp) = (year.Members[1], year.Members[2], year.Members[3]);
+        var missed = await year.Hold("2026-01-16 16:00", ThemeDay, [year.Secretary]);
+        await hub.Database.Execute($"insert into catch_up (gathering, member, text, at) values ({missed}, {caughtUp.Member}, '', {hub.Clock.Now()})");
+        Assert.Null(await year.Get<UnseenService>().Set(year.Secretary, YearScene.Row(year.Branch), new SetSeenPolicy(People.Request(), 0, Declines: true, "支委会决定")));
+
+        await Attend("2026-01-30 16:00", early);
+        await Attend("2026-02-02 16:00", late);
+
+        year.Go("2026-03-20 10:00");
+        Assert.Equal((false, true, false), (await Unseen(year, early) is not null, await Unseen(year, late) is not null, await Unseen(year, caughtUp) is not null));
+
+        async Task Attend(string time, Actor member)
+        {
+            var id = await year.Hold(time, Flash, [leader], sign: false, node: club, by: leader);
+            await hub.Database.Execute($"insert into attendance_mark (gathering, member, inside, at) values ({id}, {member.Member}, 1, {YearScene.Moment(time)})");
+        }
+    }
+
+    private async Task<UnseenMember?> Unseen(YearScene year, Actor member)
+    {
+        await year.Get<DutyBooks>().Settle(year.Branch.Id);
+        return await year.Get<UnseenQueries>().One(member.Member, hub.Clock.Now());
+    }
+}

@@ -1,0 +1,58 @@
+using System.Net;
+using Grains.Duties;
+using Grains.Time;
+using Microsoft.Extensions.DependencyInjection;
+using Storage;
+using Web.Tests.Support;
+
+namespace Web.Tests.Api;
+
+[Collection(ScenesServer.Name)]
+public sealed class DutyTests(HubServer hub)
+{
+    [Fact]
+    public async Task A_signature_does_the_duty_everywhere_and_an_amended_kind_moves_it()
+    {
+        var person = await hub.AddSecretaryAsync();
+        await hub.Services.GetRequiredService<HubDatabase>().Execute($"update node set created_at = 0 where id = {person.Node}");
+        using var secretary = await hub.CallAsync(person);
+        using var above = await hub.CallAsync(Tenant.OfficerAbove);
+        var held = hub.Clock.Now().AddHours(-2);
+        var id = (await secretary.PostAsync($"/api/nodes/{person.Node}/late-entries", $$"""
+            {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held.ToUnixTimeMilliseconds()}},"minutes":60,"present":["{{person.Id}}"]}
+            """)).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString();
+        Assert.Equal((DutyIds.ThemeDay, "toSign"), await Proved());
+
+        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":"","duties":["lesson"]}""")).Expect(HttpStatusCode.BadRequest, "duty.not-named");
+        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":1,"remarks":"","duties":["themeDay"]}""")).Expect(HttpStatusCode.OK);
+        Assert.Equal((DutyIds.ThemeDay, "done"), await Proved());
+
+        (await secretary.PostAsync($"/api/gatherings/{id}/minutes", """{"version":2,"remarks":"","reason":"是党课","type":"lesson"}""")).Expect(HttpStatusCode.OK);
+        Assert.Equal((DutyIds.Lesson, "done"), await Proved());
+        Assert.Equal("lesson", (await secretary.GetAsync($"/api/gatherings/{id}")).Json.GetProperty("type").GetString());
+
+        async Task<(string?, string?)> Proved() => Assert.Single(
+            from row in (await above.GetAsync($"/api/nodes/{person.Node}/duties?year={new HubCalendar().DateOf(held).Year}")).Json.GetProperty("rows").EnumerateArray()
+            from cell in row.GetProperty("cells").EnumerateArray()
+            where cell.TryGetProperty("proof", out var proof) && proof.GetString() == id
+            select (row.GetProperty("id").GetString(), cell.GetProperty("state").GetString()));
+    }
+
+    [Fact]
+    public async Task A_member_is_told_of_a_talk_can_deny_it_and_sees_who_looked_at_the_lists()
+    {
+        var person = await hub.AddMemberAsync();
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        using var member = await hub.CallAsync(person);
+        Assert.Contains(person.Id, (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/duties/people?duty=talks")).Text, StringComparison.Ordinal);
+        (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/unseen")).Expect(HttpStatusCode.OK);
+        (await officer.PostAsync($"/api/nodes/{Tenant.Branch}/talks", $$"""{"requestId":"{{Moves.Request()}}","member":"{{person.Id}}"}""")).Expect(HttpStatusCode.NoContent);
+
+        var talk = (await member.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray().Single(static it => it.GetProperty("kind").GetString() == "talk");
+        (await member.PostAsync($"/api/me/talks/{talk.GetProperty("id").GetString()}/deny", $$"""{"requestId":"{{Moves.Request()}}"}""")).Expect(HttpStatusCode.NoContent);
+        Assert.True((await member.GetAsync("/api/me/life")).Json.GetProperty("talks")[0].GetProperty("denied").GetBoolean());
+
+        var looks = await hub.Services.GetRequiredService<Grains.Audit.AuditQueries>().LooksAtAsync(person.Id, null, 50, default);
+        Assert.Superset(new HashSet<string> { "duty.look", "unseen.look" }, looks.Select(static it => it.Action).ToHashSet());
+    }
+}

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { get } from '@/shared/api/http'
+import type { Brief } from '@/shared/api/wire'
+import { useFormat } from '@/shared/format/useFormat'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** The duties that the agenda proposes, for the signer to confirm. An amendment can also correct the kind. */
+const props = defineProps<{ brief: Brief; signed: boolean }>()
+const duties = defineModel<string[]>('duties')
+const kind = defineModel<Brief['type']>('kind', { required: true })
+const { t, say, term } = useFormat()
+const { data: proof } = useLoaded(
+  async () => (await get('/api/gatherings/{id}/chair', { id: props.brief.id })).proof,
+)
+// Another kind gets the duties that the hub proposes for it.
+watch([proof, kind], ([it]) => {
+  duties.value =
+    kind.value === props.brief.type
+      ? it?.duties.filter((duty) => duty.chosen).map((duty) => duty.id)
+      : undefined
+})
+</script>
+
+<template>
+  <label v-if="signed && proof && proof.kinds.length > 1" class="field">
+    <span>{{ t('minutes.edit.kind') }}</span>
+    <select v-model="kind" class="input" data-testid="minutes-kind">
+      <option v-for="it in proof.kinds" :key="it" :value="it">{{ term('type', it) }}</option>
+    </select>
+  </label>
+  <fieldset v-if="duties && proof?.duties.length" data-testid="minutes-duties">
+    <legend class="legend">{{ t('minutes.edit.duties') }}</legend>
+    <div class="choices">
+      <label v-for="it in proof.duties" :key="it.id" class="choice">
+        <input v-model="duties" type="checkbox" :value="it.id" /><span>{{ say(it) }}</span>
+      </label>
+    </div>
+    <p v-if="proof.duties.some((it) => !it.proves)" class="small quiet">
+      {{
+        t('minutes.edit.lacks', {
+          n: proof.shortestMinutes,
+          duties: proof.duties
+            .filter((it) => !it.proves)
+            .map(say)
+            .join(' · '),
+        })
+      }}
+    </p>
+  </fieldset>
+</template>

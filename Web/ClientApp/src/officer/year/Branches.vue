@@ -1,0 +1,95 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import Pending from '@/member/training/Pending.vue'
+import { get } from '@/shared/api/http'
+import type { BranchStanding } from '@/shared/api/schema'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNotice } from '@/shared/live/useNotice'
+import { useList } from '@/shared/pages/useList'
+import Stale from './Stale.vue'
+
+/** The branches below, in the order of the tree. No column sorts. */
+const props = defineProps<{ node: string }>()
+const { t, dayClock } = useFormat()
+const help = ref(false)
+const asOf = ref(0)
+// Whoever has read on keeps their place when something changes.
+const { items, next, refusal, load, more } = useList<BranchStanding>(
+  async (_, after) => {
+    const shown: number = after ? 0 : (items.value?.length ?? 0)
+    const read = (from?: string) =>
+      get('/api/nodes/{id}/duties/branches', { id: props.node, help: help.value, after: from })
+    let page = await read(after)
+    while (page.next && page.items.length < shown) {
+      const rest = await read(page.next)
+      page = { ...rest, items: [...page.items, ...rest.items] }
+    }
+    asOf.value = page.asOf
+    return page
+  },
+  [help],
+)
+const gapsOf = (it: BranchStanding) => ({
+  ...(it.leaderless && { leaderless: `/org/offices?node=${it.id}` }),
+  ...(it.idle && { idle: `/org/coverage?node=${it.id}&list=branches` }),
+})
+useNotice(['duties'], load)
+</script>
+
+<template>
+  <section class="card stack" data-testid="branches">
+    <div class="spread">
+      <h2>{{ t('year.branches.title') }}</h2>
+      <label class="choice">
+        <input v-model="help" type="checkbox" data-testid="needs-help" />
+        <span>{{ t('year.branches.help') }}</span>
+      </label>
+    </div>
+    <Pending v-if="!items" :refusal="refusal" @retry="load" />
+    <StateBlock v-else-if="!items.length" :text="t(help ? 'year.branches.noHelp' : 'year.branches.none')" />
+    <template v-else>
+      <Stale :refusal="refusal" :as-of="asOf" />
+      <table>
+        <thead>
+          <tr>
+            <th>{{ t('year.branches.branch') }}</th>
+            <th class="number">{{ t('year.branches.done') }}</th>
+            <th class="number">{{ t('year.state.toSign') }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <template v-for="(it, at) in items" :key="it.id">
+            <tr v-if="it.parentName !== items[at - 1]?.parentName">
+              <th colspan="3" class="small quiet">{{ it.parentName }}</th>
+            </tr>
+            <tr data-testid="branch-line">
+              <th>
+                <div class="row">
+                  <RouterLink class="link" :to="`/org/year/${it.id}`">{{ it.name }}</RouterLink>
+                  <span v-if="it.missed" class="tag">{{ t('year.branches.missed', { n: it.missed }) }}</span>
+                  <RouterLink v-for="(to, gap) in gapsOf(it)" :key="gap" class="link small" :to="to!">{{
+                    t(`year.branches.${gap}`)
+                  }}</RouterLink>
+                </div>
+              </th>
+              <td class="number">
+                {{ it.duties.denominator ? `${it.duties.numerator} ÷ ${it.duties.denominator}` : '—' }}
+              </td>
+              <td class="number">{{ it.toSign || '' }}</td>
+            </tr>
+          </template>
+        </tbody>
+      </table>
+      <button v-if="next" type="button" class="button" @click="more">{{ t('year.branches.more') }}</button>
+      <p class="small quiet">{{ t('year.branches.means', { t: dayClock(asOf) }) }}</p>
+    </template>
+  </section>
+</template>
+
+<style scoped src="@/shared/pages/table.css"></style>
+<style scoped>
+thead .number {
+  white-space: normal;
+}
+</style>

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { DutyCell, DutyRow, DutyYear, MissedReason } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+
+/** A missed duty stays missed. It takes a reason, or a gathering that was held without the hub in the last 7 days. */
+const props = defineProps<{ year: DutyYear; row: DutyRow; cell: DutyCell; reload: () => Promise<void> }>()
+const emit = defineEmits<{ close: [] }>()
+const REASONS: MissedReason[] = ['busy', 'away', 'noOfficer', 'tooFew', 'overlooked']
+const ENTRY_MS = 8 * 86_400_000
+const { t, say, date } = useFormat()
+const reason = ref<MissedReason>('busy')
+const { refusal, submit } = useSubmit(async (requestId) => {
+  const asked = { requestId, duty: props.row.id, period: props.cell.period, reason: reason.value }
+  // After a refusal the page says who was first.
+  await post('/api/nodes/{id}/duties/reason', asked, { id: props.year.node }).finally(props.reload)
+  emit('close')
+})
+function give(it: MissedReason) {
+  reason.value = it
+  void submit()
+}
+</script>
+
+<template>
+  <Sheet :title="t('year.missed.title', { name: say(row) })" @close="emit('close')">
+    <p class="quiet">{{ t('year.missed.over', { day: date(cell.last) }) }}</p>
+    <p v-if="cell.reason" data-testid="duty-reason">
+      {{ t('year.missed.given', { name: cell.reasonBy, reason: t(`year.reason.${cell.reason}`) }) }}
+    </p>
+    <div v-else-if="year.keepsFiles" class="row" role="group" :aria-label="t('year.missed.why')">
+      <button
+        v-for="it in REASONS"
+        :key="it"
+        type="button"
+        class="button slim"
+        :data-testid="`reason-${it}`"
+        @click="give(it)"
+      >
+        {{ t(`year.reason.${it}`) }}
+      </button>
+    </div>
+    <RefusalNote :refusal="refusal" />
+    <RouterLink
+      v-if="row.kind && year.acts && serverNow() - Date.parse(cell.last) < ENTRY_MS"
+      class="link"
+      to="/org/late-entry"
+      >{{ t('year.missed.enter') }}</RouterLink
+    >
+    <button type="button" class="button wide" @click="emit('close')">{{ t('act.dismiss') }}</button>
+  </Sheet>
+</template>

@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import { summon } from '@/shared/api/gatherings'
+import { get } from '@/shared/api/http'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { fromField, toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { gatheringId } from '@/shared/live/ids'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** 按上次安排: the proposed gathering, ready to be summoned with one tap. */
+const props = defineProps<{ node: string; duty: string; name: string }>()
+const emit = defineEmits<{ close: []; planned: [] }>()
+const { t, day, clock, date } = useFormat()
+const { data, refusal } = useLoaded(() =>
+  get('/api/nodes/{id}/duties/proposal', { id: props.node, duty: props.duty }),
+)
+const form = ref({ start: '', topic: '', place: '', minutes: 60 })
+const withLesson = ref(false)
+const id = gatheringId()
+watch(data, (it) => {
+  if (!it) return
+  const { topic, place, minutes, opensAt } = it
+  form.value = { topic, place, minutes, start: opensAt ? toField(opensAt) : '' }
+})
+
+async function send() {
+  const { start, ...rest } = form.value
+  const { node, type, agenda } = data.value!
+  const items = withLesson.value ? [...agenda, { title: '党课' }] : agenda
+  await summon({ ...rest, id, node, type, agenda: items, subtree: true, opensAt: fromField(start) })
+  emit('planned')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('year.plan.title', { name })"
+    :confirm="t('year.plan.summon')"
+    testid="duty-summon"
+    :blocked="!data"
+    :fault="refusal"
+    :run="send"
+    @close="emit('close')"
+  >
+    <template v-if="data">
+      <div>
+        <p v-if="form.start" data-testid="duty-proposed">
+          <b>{{ day(fromField(form.start)) }} {{ clock(fromField(form.start)) }}</b>
+          · {{ t('year.plan.length', { n: form.minutes }) }}
+        </p>
+        <p v-else>{{ t('year.plan.noRoom') }}</p>
+        <p class="small quiet">
+          {{ data.nodeName }} ·
+          {{ data.last ? t('year.plan.last', { day: date(data.last) }) : t('year.plan.first') }}
+        </p>
+      </div>
+      <label v-if="data.type === 'themeDay' || data.type === 'branchMeeting'" class="choice">
+        <input v-model="withLesson" type="checkbox" data-testid="duty-with-lesson" />
+        <span>{{ t('year.plan.withLesson') }}</span>
+      </label>
+      <details class="fold" :open="!data.opensAt">
+        <summary>{{ t('year.plan.change') }}</summary>
+        <div class="stack">
+          <label class="field">
+            <span>{{ t('year.plan.start') }}</span>
+            <input
+              v-model="form.start"
+              class="input"
+              type="datetime-local"
+              :max="`${data.until}T23:59`"
+              required
+            />
+          </label>
+          <label class="field">
+            <span>{{ t('year.plan.minutes') }}</span>
+            <input v-model.number="form.minutes" class="input" type="number" min="5" max="240" required />
+          </label>
+          <label class="field">
+            <span>{{ t('year.plan.topic') }}</span>
+            <input v-model="form.topic" class="input" maxlength="100" required />
+          </label>
+          <label class="field">
+            <span>{{ t('year.plan.place') }}</span>
+            <input v-model="form.place" class="input" maxlength="100" />
+          </label>
+        </div>
+      </details>
+    </template>
+  </FormSheet>
+</template>

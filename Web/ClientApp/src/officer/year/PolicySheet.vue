@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { DutyPolicy } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { FIGURES, MONTHS } from './cells'
+
+/** The next version of the list of duties. */
+const props = defineProps<{ latest: DutyPolicy; reload: () => Promise<void> }>()
+const emit = defineEmits<{ close: [] }>()
+const { t, say, yearMonth } = useFormat()
+const [year, month] = toField(serverNow()).split('-').map(Number) as [number, number]
+const starts = Array.from({ length: 13 }, (_, ahead) =>
+  new Date(Date.UTC(year, month + ahead)).toISOString().slice(0, 10),
+)
+const form = ref({
+  ...props.latest,
+  since: starts[0]!,
+  source: '',
+  duties: props.latest.duties.map((it) => ({ ...it })),
+})
+
+async function save(requestId: string) {
+  await post('/api/duty-policy', { ...form.value, requestId }).finally(props.reload)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('year.policy.change')"
+    :confirm="t('year.unseen.save')"
+    testid="duty-policy-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <ul class="list">
+      <li v-for="(it, at) in form.duties" :key="it.id || at" class="stack">
+        <b v-if="it.id">{{ say(it) }}</b>
+        <template v-else>
+          <label class="field">
+            <span>{{ t('year.policy.zh') }}</span>
+            <input
+              v-model="it.zh"
+              class="input"
+              minlength="2"
+              maxlength="40"
+              required
+              data-testid="duty-name"
+            />
+          </label>
+          <label class="field">
+            <span>{{ t('year.policy.en') }}</span>
+            <input v-model="it.en" class="input" maxlength="40" />
+          </label>
+        </template>
+        <div class="row">
+          <select
+            v-if="it.id !== 'dues' && it.id !== 'election'"
+            v-model="it.cycle"
+            class="input"
+            :aria-label="t('year.policy.cycle')"
+          >
+            <option v-for="(_, cycle) in MONTHS" :key="cycle" :value="cycle">
+              {{ t(`year.every.${cycle}`) }}
+            </option>
+          </select>
+          <label class="choice">
+            <input v-model="it.measured" type="checkbox" /><span>{{ t('year.policy.measured') }}</span>
+          </label>
+          <button
+            v-if="!it.id || it.id.startsWith('added-')"
+            type="button"
+            class="button bare slim"
+            @click="form.duties.splice(at, 1)"
+          >
+            {{ t('year.policy.remove') }}
+          </button>
+        </div>
+      </li>
+    </ul>
+    <button
+      type="button"
+      class="button"
+      data-testid="duty-add"
+      @click="form.duties.push({ id: '', zh: '', en: '', cycle: 'quarter', measured: true })"
+    >
+      {{ t('year.policy.add') }}
+    </button>
+    <p class="small quiet">{{ t('year.policy.added') }}</p>
+    <label v-for="([min, max], figure) in FIGURES" :key="figure" class="field">
+      <span>{{ t(`year.policy.${figure}`) }}</span>
+      <input v-model.number="form[figure]" class="input" type="number" :min="min" :max="max" required />
+    </label>
+    <label class="field">
+      <span>{{ t('year.policy.start') }}</span>
+      <select v-model="form.since" class="input">
+        <option v-for="it in starts" :key="it" :value="it">{{ yearMonth(it.slice(0, 7)) }}</option>
+      </select>
+    </label>
+    <label class="field">
+      <span>{{ t('year.policy.source') }}</span>
+      <input v-model="form.source" class="input" maxlength="500" required data-testid="duty-source" />
+    </label>
+  </FormSheet>
+</template>
+
+<style scoped>
+.row > select {
+  width: auto;
+}
+</style>

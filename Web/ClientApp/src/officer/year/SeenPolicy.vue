@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { UnseenView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Whether presence in a virtual branch or club counts as being seen. The branch decides. */
+const props = defineProps<{ node: string; view: UnseenView; reload: () => Promise<void> }>()
+const { t, date } = useFormat()
+const declines = computed(() => props.view.policy?.declines ?? false)
+const change = computed(() => t(declines.value ? 'year.seen.accept' : 'year.seen.decline'))
+const source = ref<string>()
+
+async function save(requestId: string) {
+  const version = props.view.policy?.version ?? 0
+  const asked = { requestId, version, declines: !declines.value, source: source.value! }
+  await post('/api/nodes/{id}/seen-policy', asked, { id: props.node }).finally(props.reload)
+  source.value = undefined
+}
+</script>
+
+<template>
+  <section class="card stack">
+    <div>
+      <p>{{ t(declines ? 'year.seen.declines' : 'year.seen.counts') }}</p>
+      <p v-if="view.policy" class="small quiet">
+        {{ t('year.policy.since', { day: date(view.policy.since), source: view.policy.source }) }}
+      </p>
+    </div>
+    <button v-if="view.maySet" type="button" class="button" @click="source = ''">{{ change }}</button>
+    <FormSheet
+      v-if="source !== undefined"
+      :title="change"
+      :confirm="t('year.unseen.save')"
+      testid="seen-save"
+      :run="save"
+      @close="source = undefined"
+    >
+      <label class="field">
+        <span>{{ t('year.policy.source') }}</span>
+        <input v-model="source" class="input" maxlength="500" required />
+      </label>
+      <p class="small quiet">{{ t('year.seen.next') }}</p>
+    </FormSheet>
+  </section>
+</template>

@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import Pending from '@/member/training/Pending.vue'
+import { get } from '@/shared/api/http'
+import type { UnseenMember } from '@/shared/api/schema'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
+import AnswerSheet from './AnswerSheet.vue'
+import SeenPolicy from './SeenPolicy.vue'
+import { usePages } from './usePages'
+
+/** 未参加: members who have not been seen for months, and those who missed the last gathering without excuse. */
+const props = defineProps<{ id: string }>()
+const { t, term, date } = useFormat()
+const me = useSession().me?.id
+const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/unseen', { id: props.id }))
+const lines = usePages(() => data.value?.lines)
+const absent = usePages(() => data.value?.absent)
+const answering = shallowRef<{ member: string; name: string; onLine: boolean }>()
+
+function answerOf(it: UnseenMember): string {
+  if (it.moving) return t('year.unseen.moving')
+  if (!it.answer) return ''
+  const said = t(`year.unseen.said.${it.answer}`, { name: it.answeredBy, day: date(it.answeredAt!) })
+  return it.quietUntil ? `${said} ${t('year.unseen.quiet', { day: date(it.quietUntil) })}` : said
+}
+useNodeNotices(() => [props.id], ['duties'], load)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <header>
+      <h1>{{ t('year.unseen.title') }}</h1>
+      <p class="quiet">{{ t('year.unseen.lead') }}</p>
+    </header>
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <template v-else>
+      <section class="card stack">
+        <h2>{{ data.name }}</h2>
+        <StateBlock v-if="!data.lines.length" :text="t('year.unseen.none')" />
+        <ul class="list">
+          <li
+            v-for="(it, at) in lines.shown.value"
+            :key="it.member || at"
+            class="spread"
+            data-testid="unseen-line"
+          >
+            <div>
+              <p>
+                <b>{{ it.name || t('year.withheld') }}</b>{{ ' '
+                }}<span v-if="it.isCase" class="tag ink">{{ t('year.unseen.case') }}</span>
+              </p>
+              <p class="small quiet">{{ t('year.unseen.since', { day: date(it.since), n: it.missed }) }}</p>
+              <p v-if="it.isCase" class="small quiet">{{ t('year.unseen.decide') }}</p>
+              <p v-if="answerOf(it)" class="small">{{ answerOf(it) }}</p>
+            </div>
+            <button
+              v-if="it.member && it.member !== me"
+              type="button"
+              class="button slim"
+              data-testid="unseen-answer"
+              @click="answering = { ...it, onLine: true }"
+            >
+              {{ t('year.unseen.answer') }}<span class="sr-only">{{ it.name }}</span>
+            </button>
+          </li>
+        </ul>
+        <button v-if="lines.hasMore.value" type="button" class="button" @click="lines.more">
+          {{ t('year.branches.more') }}
+        </button>
+      </section>
+      <section v-if="data.absent[0]" class="card stack" data-testid="absent-last">
+        <div>
+          <h2>{{ t('year.unseen.absent') }}</h2>
+          <p class="small quiet">{{ date(data.absent[0].at) }} · {{ term('type', data.absent[0].type) }}</p>
+        </div>
+        <ul class="list">
+          <li v-for="(it, at) in absent.shown.value" :key="it.member || at" class="spread">
+            <p>{{ it.name || t('year.withheld') }}</p>
+            <button
+              v-if="it.member && it.member !== me"
+              type="button"
+              class="button slim"
+              @click="answering = { ...it, onLine: false }"
+            >
+              {{ t('year.unseen.answer') }}<span class="sr-only">{{ it.name }}</span>
+            </button>
+          </li>
+        </ul>
+        <button v-if="absent.hasMore.value" type="button" class="button" @click="absent.more">
+          {{ t('year.branches.more') }}
+        </button>
+      </section>
+      <SeenPolicy :node="id" :view="data" :reload="load" />
+    </template>
+    <RouterLink class="link" :to="`/org/year/${id}`">{{ t('year.back') }}</RouterLink>
+    <AnswerSheet
+      v-if="answering"
+      :member="answering.member"
+      :name="answering.name"
+      :on-line="answering.onLine"
+      :reload="load"
+      @close="answering = undefined"
+    />
+  </div>
+</template>
+
+<style scoped>
+li > .button {
+  flex: none;
+}
+</style>

@@ -1,0 +1,153 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Pending from '@/member/training/Pending.vue'
+import { get } from '@/shared/api/http'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
+import { useEvent } from '@/shared/live/useEvent'
+import Figure from '@/shared/pages/Figure.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
+import Branches from './Branches.vue'
+import Duties from './Duties.vue'
+import MissedSheet from './MissedSheet.vue'
+import PlanSheet from './PlanSheet.vue'
+import Stale from './Stale.vue'
+import { pageOf } from './cells'
+
+/** 年度: a branch's duties by period; above the branches, the table of those below. */
+const props = defineProps<{ id?: string }>()
+const { t, say } = useFormat()
+const route = useRoute()
+const router = useRouter()
+const session = useSession()
+const posts = new Map(
+  session.offices.filter((it) => it.node.startsWith('b-')).map((it) => [it.node, it.nodeName]),
+)
+const node = computed(() => props.id || ([...posts.keys()][0] ?? session.me?.node ?? ''))
+const asked = computed(() => Number(route.query.year) || undefined)
+const { data, refusal, load } = useLoaded(() =>
+  get('/api/nodes/{id}/duties', { id: node.value, year: asked.value }),
+)
+const isBranch = computed(() => data.value?.kind === 'branch' || data.value?.kind === 'jointBranch')
+const years = computed(() => {
+  const { firstYear = 0, asOf = 0 } = data.value ?? {}
+  const last = new Date(asOf + 8 * 3_600_000).getUTCFullYear()
+  return Array.from({ length: last - firstYear + 1 }, (_, back) => last - back)
+})
+const planning = ref<string>()
+const explaining = ref<[duty: string, period: string]>()
+const planned = computed(() => data.value?.rows.find((it) => it.id === planning.value))
+const missed = computed(() => {
+  const row = data.value?.rows.find((it) => it.id === explaining.value?.[0])
+  const cell = row?.cells.find((it) => it.period === explaining.value?.[1])
+  return row && cell && { row, cell }
+})
+const links = computed(() => {
+  const id = node.value
+  const own = { talks: `/org/year/${id}/talks`, unseen: `/org/unseen/${id}`, late: '/org/late-entry' }
+  const above = {
+    gaps: `/org/coverage?node=${id}`,
+    instructors: `/org/instructors?node=${id}`,
+    audit: `/org/assessment/${id}`,
+  }
+  const keeps = data.value?.keepsFiles
+  return {
+    ...(keeps && isBranch.value ? own : {}),
+    ...(keeps && !(isBranch.value && posts.has(id)) ? above : {}),
+    policy: '/org/duty-policy',
+  }
+})
+const valueOf = (event: Event) => (event.target as HTMLSelectElement).value
+
+// The desk's button names the duty to take up.
+const taken = String(route.query.do ?? '')
+if (pageOf(node.value, taken)) void router.replace(pageOf(node.value, taken)!)
+else planning.value = taken
+
+async function summoned() {
+  planning.value = undefined
+  await (taken ? router.replace('/org') : load())
+}
+watch([node, asked], load)
+useNodeNotices(() => [node.value], ['duties'], load)
+useEvent('news', load)
+</script>
+
+<template>
+  <div class="page stack">
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <template v-else>
+      <header class="spread">
+        <div>
+          <h1>{{ t('year.title', { year: data.year }) }}</h1>
+          <p class="quiet">{{ data.name }}</p>
+        </div>
+        <select
+          v-if="years.length > 1 && data.rows.length"
+          class="input"
+          :aria-label="t('year.which')"
+          :value="data.year"
+          @change="router.replace({ query: { year: valueOf($event) } })"
+        >
+          <option v-for="it in years" :key="it">{{ it }}</option>
+        </select>
+      </header>
+      <nav v-if="posts.size > 1" class="row" :aria-label="t('year.posts')">
+        <RouterLink v-for="[post, name] in posts" :key="post" class="link small" :to="`/org/year/${post}`">{{
+          name
+        }}</RouterLink>
+      </nav>
+      <Stale :refusal="refusal" :as-of="data.asOf" />
+      <div v-if="isBranch" class="card figures">
+        <Figure :ratio="data.done" :as-of="data.asOf" />
+        <Figure :ratio="data.attendance" :as-of="data.asOf" :to="`/org/ledger?node=${node}`" />
+      </div>
+      <nav class="row" :aria-label="t('year.more')">
+        <RouterLink
+          v-for="(to, word) in links"
+          :key="word"
+          class="button slim"
+          :to="to!"
+          :data-testid="`year-${word}`"
+          >{{ t(`year.links.${word}`) }}</RouterLink
+        >
+      </nav>
+      <Duties
+        v-if="data.rows.length"
+        :year="data"
+        @plan="planning = $event.id"
+        @explain="(row, cell) => (explaining = [row.id, cell.period])"
+      />
+      <Branches v-if="!isBranch && data.kind !== 'group'" :key="node" :node="node" />
+      <PlanSheet
+        v-if="planned"
+        :node="node"
+        :duty="planned.id"
+        :name="say(planned)"
+        @close="planning = undefined"
+        @planned="summoned"
+      />
+      <MissedSheet
+        v-if="missed"
+        v-bind="missed"
+        :year="data"
+        :reload="load"
+        @close="explaining = undefined"
+      />
+    </template>
+  </div>
+</template>
+
+<style scoped>
+select {
+  width: auto;
+}
+.figures {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(16rem, 100%), 1fr));
+  gap: 12px 40px;
+  align-items: start;
+}
+</style>
