@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Bench.Connections;
 using Bench.Dues;
+using Bench.Duties;
 using Bench.Fanout;
 using Bench.Faults;
 using Bench.Fuzz;
@@ -27,5 +28,5 @@ return await new RootCommand("bench: load for the hub")
     BallotsCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
-    MonthCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
+    MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();
