@@ -28,7 +28,7 @@ public sealed record Tie(
 /// <summary>The holder of a post who can look after enterprises, with how many they have by all their posts.</summary>
 /// <param name="Visited">In the running period.</param>
 [method: ExplicitConstructor]
-public sealed record PostHolder(
+public sealed record TieHolder(
     string Member, string Name, TieKind Kind, string Node, string NodeName, [property: JsonIgnore] string Path, int Enterprises, int Visited, int Large, int Social)
 {
     /// <summary>Has more enterprises than the policy wants.</summary>
@@ -41,7 +41,7 @@ public sealed record PostHolder(
 }
 
 /// <summary>A tie whose post has ended, and those nearby who have the fewest.</summary>
-public sealed record Handover(Tie Tie, PostHolder[] OfferedTo);
+public sealed record Handover(Tie Tie, TieHolder[] OfferedTo);
 
 /// <summary>Parts of statements about a tie <c>t</c> and a post <c>o</c>.</summary>
 internal static class TieSql

@@ -55,7 +55,7 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
 
     /// <summary>In tree order: instructors, the members of committees that have enterprises below them, and whoever else has a tie.</summary>
     /// <param name="missing">Only committee members who lack a tie.</param>
-    public async Task<PostHolder[]> Holders(string path, bool missing, ListMark after, CancellationToken cancellation = default)
+    public async Task<TieHolder[]> Holders(string path, bool missing, ListMark after, CancellationToken cancellation = default)
     {
         var policy = await policies.On(path, calendar.DateOf(clock.Now()), cancellation);
         Sql owes = $"""
@@ -73,7 +73,7 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
     }
 
     /// <summary>Who could take an enterprise of this node: the holders of posts on it and above it, and instructors beside it.</summary>
-    public async Task<PostHolder[]> Near(string path, CancellationToken cancellation)
+    public async Task<TieHolder[]> Near(string path, CancellationToken cancellation)
     {
         var line = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
         Sql near = $"n.id in (select id from node where id in {line} union select id from node where parent in {line.TakeLast(2).ToArray()})";
@@ -161,13 +161,13 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
     private Task<IReadOnlyList<Tie>> Orphans(Sql which, CancellationToken cancellation) =>
         Read($"{which} and not {TieSql.Held(clock.Now())} order by n.path, t.id limit {ListMark.PageSize}", cancellation);
 
-    private async Task<IEnumerable<PostHolder>> Holders(string path, Sql which, int count, CancellationToken cancellation)
+    private async Task<IEnumerable<TieHolder>> Holders(string path, Sql which, int count, CancellationToken cancellation)
     {
         var policy = await policies.On(path, calendar.DateOf(clock.Now()), cancellation);
         var round = Period.Of(policy.VisitEvery, calendar.DateOf(clock.Now()));
         Sql member = $"h.member";
         Sql visited = $"exists (select 1 from enterprise_visit v where v.enterprise = e.id and v.day >= {round.First} and v.member = h.member)";
-        return (await database.Query<PostHolder>($"""
+        return (await database.Query<TieHolder>($"""
             select h.member, m.name, h.kind, h.node, h.node_name, h.path, {Load(member, $"1 = 1")} as enterprises, {Load(member, visited)} as visited,
                 {Load(member, $"e.large = 1")} as large, {Load(member, $"e.kind = 'Social'")} as social
             from (

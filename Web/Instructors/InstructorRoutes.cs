@@ -22,7 +22,7 @@ public sealed class InstructorRoutes : IRoutes
             door.List(by, node, InstructorActions.Look, async top =>
             {
                 var lines = await ties.Holders(top.Path, missing == true, ListMark.Parse(after), cancellation);
-                return new PostHoldersView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, $"{it.Member}{it.Kind}")));
+                return new TieHoldersView(lines, ListMark.Next(lines, static it => new ListMark(it.Path, $"{it.Member}{it.Kind}")));
             }, cancellation));
         api.MapGet("/instructors/workers", (Acting by, CoverageDoor door, Staffing staffing, string? node, string? after, CancellationToken cancellation) =>
             door.List(by, node, InstructorActions.Look, async top =>
@@ -64,7 +64,7 @@ public sealed class InstructorRoutes : IRoutes
         return new OwnEnterprisesView(calendar.DateOf(clock.Now()), round.First, round.Last, await ties.OfMember(by.Actor.Member, cancellation), await ties.OfferedTo(by, cancellation));
     }
 
-    private static async Task<Answer<PostHolder[]>> Near(string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, Looks looks, CancellationToken cancellation) =>
+    private static async Task<Answer<TieHolder[]>> Near(string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, Looks looks, CancellationToken cancellation) =>
         await enterprises.One(id, cancellation) is not { } enterprise || Rights.AskPersonnel(by, enterprise.NodePath) is not null ? Rulebook.NotFound
         : await looks.NoteAsync(by.Actor.Member, InstructorActions.Look, enterprise.Node, "") is { } refusal ? refusal
         : Array.FindAll(await ties.Near(enterprise.NodePath, cancellation), it => Rights.AskPersonnel(by, it.Path) is null);
@@ -81,7 +81,7 @@ public sealed class InstructorRoutes : IRoutes
 public sealed record StaffingView(
     string Node, string NodeName, DateTimeOffset At, bool MayName, string Period, WorkPlace[] Places, int Shortfall, Ratio Workers, Ratio Visited, IReadOnlyList<TieCount> Ties);
 
-public sealed record PostHoldersView(PostHolder[] Items, string? Next);
+public sealed record TieHoldersView(TieHolder[] Items, string? Next);
 
 public sealed record PartyWorkersView(IReadOnlyList<PartyWorker> Items, string? Next);
 

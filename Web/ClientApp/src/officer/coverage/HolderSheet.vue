@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/shared/api/http'
-import type { PostHolder } from '@/shared/api/schema'
+import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useList } from '@/shared/pages/useList'
@@ -11,7 +11,7 @@ import Lines from './Lines.vue'
 import { useCoverageWords } from './useCoverageWords'
 
 /** One person's enterprises, and a search for another to give them. */
-const props = defineProps<{ holder: PostHolder }>()
+const props = defineProps<{ holder: TieHolder }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
 const { t } = useFormat()
 const { unit, lastVisit } = useCoverageWords()

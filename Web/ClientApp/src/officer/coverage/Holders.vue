@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
 import { get } from '@/shared/api/http'
-import type { PostHolder } from '@/shared/api/schema'
+import type { TieHolder } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { useList } from '@/shared/pages/useList'
 import HolderSheet from './HolderSheet.vue'
@@ -15,8 +15,8 @@ const lines = useList(
   (_, after) => get('/api/instructors/people', { node: props.node, missing: props.missing, after }),
   [() => props.missing],
 )
-const open = shallowRef<PostHolder>()
-const lacks = (it: PostHolder) =>
+const open = shallowRef<TieHolder>()
+const lacks = (it: TieHolder) =>
   [
     it.overloaded && t('coverage.overloaded'),
     it.missingLarge && t('coverage.missingLarge', { n: it.missingLarge }),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { get } from '@/shared/api/http'
-import type { PostHolder } from '@/shared/api/schema'
+import type { TieHolder } from '@/shared/api/schema'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useList } from '@/shared/pages/useList'
@@ -16,7 +16,7 @@ const { t } = useFormat()
 const holders = useList(async () => ({ items: await get('/api/enterprises/{id}/holders', { id: props.id }) }))
 const warning = ref('')
 
-async function choose(it: PostHolder, requestId: string) {
+async function choose(it: TieHolder, requestId: string) {
   const { overloaded } = await tie(props.id, it, requestId)
   emit('changed')
   if (overloaded) warning.value = t('coverage.nowOverloaded', { name: it.name, n: it.enterprises + 1 })

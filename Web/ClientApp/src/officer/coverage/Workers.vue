@@ -25,7 +25,7 @@ const rosters = useSession().me?.offices.find((it) =>
   ['secretary', 'deputy', 'organisation'].includes(it.role),
 )
 
-async function set(id: string, member: string | undefined, requestId: string, ended?: boolean) {
+async function set(id: string, member: string, requestId: string, ended?: boolean) {
   await post('/api/nodes/{id}/workers', { requestId, member, ended }, { id })
   adding.value = false
   person.value = undefined
@@ -57,7 +57,7 @@ async function set(id: string, member: string | undefined, requestId: string, en
     :title="t('coverage.addWorker')"
     :confirm="t('act.save')"
     testid="worker-save"
-    :run="(id) => set(place!.id, person?.member, id)"
+    :run="(id) => set(place!.id, person!.member, id)"
     @close="adding = false"
   >
     <PersonPicker v-model="person" :node="rosters?.node ?? node" />

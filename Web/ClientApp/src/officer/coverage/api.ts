@@ -1,10 +1,10 @@
 import { post } from '@/shared/api/http'
-import type { MassKind, PostHolder, UnitKind } from '@/shared/api/schema'
+import type { MassKind, TieHolder, UnitKind } from '@/shared/api/schema'
 
 export const UNIT_KINDS: readonly UnitKind[] = ['company', 'individual', 'social']
 export const MASS_KINDS: readonly MassKind[] = ['union', 'youth', 'women']
 
-export const tie = (id: string, { member, kind, node }: PostHolder, requestId: string) =>
+export const tie = (id: string, { member, kind, node }: TieHolder, requestId: string) =>
   post('/api/enterprises/{id}/ties', { requestId, member, kind, node }, { id })
 export const endTie = (id: string, requestId: string) => post('/api/ties/{id}/end', { requestId }, { id })
 /** With a day, it takes back the visit of that day. */
