@@ -1,3 +1,4 @@
+using Grains.Absences;
 using Grains.Coverage;
 using Grains.Enterprises;
 using Grains.Instructors;
@@ -93,10 +94,26 @@ public sealed class GapLists(
             select 1 from office o where o.node = b.id and o.role in ('Secretary', 'Deputy') and (o.until is null or o.until > {now.AddDays(-VacantDays)})))
         """;
 
+    /// <summary>Since the day on which the months began, the member has not been present, has not come to the branch, and has had no leave.</summary>
+    private Sql NotSeen(DateTimeOffset now)
+    {
+        // The second covers the end of a short month: six months after 31 August it is 28 February.
+        var today = calendar.DateOf(now);
+        var began = calendar.At(new[] { today.AddMonths(-UnseenMonths).AddDays(1), today.AddDays(1).AddMonths(-UnseenMonths) }.Max(), TimeOnly.MinValue);
+        Sql notSeen = $"""
+            coalesce(({Presences.Last($"m.id", $"b.id")}), 0) < {began}
+            and exists (
+                select 1 from membership s cross join node k
+                where s.member = m.id and s.kind = 'Home' and s.since < {began} and (s.until is null or s.until >= {began}) and k.id = s.node and b.id in (k.id, k.parent))
+            and not exists (select 1 from unseen_answer u where u.member = m.id and u.answer = 'Leave' and u.until >= {began})
+            """;
+        return notSeen;
+    }
+
     private Sql Neglected(DateTimeOffset now) => $"""
         from node n cross join node b cross join member m
         where b.id = case when n.kind = 'Group' then n.parent else n.id end and m.node = n.id and m.category in ('Full', 'Probationary', 'Disciplined')
-            and ({NoBranch} or {NoSecretary(now)} or (m.relation in ('Pocket', 'Unknown') and 1 = 0))
+            and ({NoBranch} or {NoSecretary(now)} or (m.relation in ('Pocket', 'Unknown') and {NotSeen(now)}))
         """;
 
     private async Task<T[]> Owned<T>(IReadOnlyList<T> page, Func<T, NextStep?> step, CancellationToken cancellation) where T : GapLine

@@ -78,8 +78,12 @@ internal static class DemoOutreach
             changes.Write(new StandingChange(member.Id, 1, member.Node, member.Category, Relation.Registered, now.AddDays(-120), "transfer", "", ""));
         }
 
-        string[] namesakes = [.. away.GroupBy(static it => it.Name).FirstOrDefault(static same => same.Count() > 1)?.Take(2).Select(static it => it.Id) ?? []];
-        return changes.May($"update member set phone = '13900001234' where id in {namesakes}");
+        foreach (var namesake in away.GroupBy(static it => it.Name).FirstOrDefault(static same => same.Count() > 1)?.Take(2) ?? [])
+        {
+            changes.Must($"update member set phone = '13900001234' where id = {namesake.Id}");
+        }
+
+        return changes;
 
         void Invite(RosterMember member, DateTimeOffset at, InvitationAnswer? answer)
         {

@@ -39,7 +39,7 @@ async function choose() {
       </template>
     </nav>
     <p v-if="about" class="spread">
-      <span class="quiet">{{ about.nodeName }} · {{ dayClock(about.at) }}</span>
+      <span>{{ about.nodeName }}<br /><span class="small quiet">{{ dayClock(about.at) }}</span></span>
       <button v-if="about.mayName" type="button" class="button slim" @click="choosing = true">
         {{ t('coverage.otherNode') }}
       </button>
