@@ -14,7 +14,7 @@ namespace Silo.Demo;
 
 /// <summary>
 /// A year of gatherings in the branch of the registered member who can sign in, and the last months of its neighbours. The hub itself
-/// works out the duties as it starts. One theme day was left out, one committee meeting waits for its signature, and one member stays away.
+/// works out the duties as it starts. One theme day was left out, the 组织生活会 waits for its signature, and one member stays away.
 /// </summary>
 internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
 {
@@ -51,25 +51,16 @@ internal sealed class DemoDuties(RosterPlan plan, DateTimeOffset now)
                     Hold(branch, GatheringType.ThemeDay, Themes[friday.Month % Themes.Length], friday, there, ago <= AwayMonths ? away : [], agenda);
                 }
 
-                // Early in a month, the meeting that waits for its signature is last month's.
-                if (branch != home || friday.Month != _calendar.DateOf(now.AddDays(-2)).Month || ago > 1)
+                if (committee.Count >= GatheringTypes.SmallestCommittee)
                 {
-                    HoldCommittee(friday.AddDays(-7), isSigned: true);
+                    Hold(branch, GatheringType.BranchCommittee, "研究本月工作", friday.AddDays(-7), committee, [], ["汇报", "讨论", "决定"]);
                 }
             }
 
             if (branch == home)
             {
-                HoldCommittee(now.AddDays(-2).WholeMilliseconds(), isSigned: false);
+                Hold(branch, GatheringType.OrganisationalLife, "年度组织生活会", now.AddDays(-2).WholeMilliseconds(), people, away, ["会前情况", "班子检查", "整改"], isSigned: false);
                 Talk(branch, people.Except(away).SkipLast(OneOf));
-            }
-
-            void HoldCommittee(DateTimeOffset at, bool isSigned)
-            {
-                if (committee.Count >= GatheringTypes.SmallestCommittee)
-                {
-                    Hold(branch, GatheringType.BranchCommittee, "研究本月工作", at, committee, [], ["汇报", "讨论", "决定"], isSigned);
-                }
             }
         }
 

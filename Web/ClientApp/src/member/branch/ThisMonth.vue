@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import { useNow } from '@/shared/live/clock'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
@@ -8,6 +9,7 @@ import { useLoaded } from '@/shared/pages/useLoaded'
 /** This month's gatherings, held and to come. Nothing here is marked as late, and nobody as absent. */
 const props = defineProps<{ id: string }>()
 const { t, say, term, dayClock, yearMonth } = useFormat()
+const now = useNow()
 const { data, load } = useLoaded(() => get('/api/nodes/{id}/this-month', { id: props.id }))
 useNotice(['duties'], load, () => props.id)
 // Thousands hear of a gathering above in the same moment, so only the branch's own are read at once.
@@ -35,7 +37,7 @@ useEvent('news', ({ gathering }) => gathering.node === props.id && void load())
               dayClock(it.at),
               it.id && term('type', it.type),
               it.host,
-              t(it.held ? 'branch.month.held' : 'branch.planned'),
+              t(it.held ? 'branch.month.held' : it.at <= now ? 'branch.month.open' : 'branch.planned'),
             ]
               .filter(Boolean)
               .join(' · ')

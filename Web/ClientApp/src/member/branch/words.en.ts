@@ -10,7 +10,7 @@ const words: typeof zh = {
   relation: 'Membership',
   people: 'Members',
   planned: 'Planned',
-  month: { title: 'This month ({month})', done: 'Done', held: 'Held' },
+  month: { title: 'This month ({month})', done: 'Done', held: 'Held', open: 'Going on' },
   nothing: 'Nothing at the moment',
   officers: 'Officers',
   children: 'Subordinate organisations',

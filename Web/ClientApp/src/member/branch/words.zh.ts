@@ -8,7 +8,7 @@ export default {
   relation: '关系',
   people: '人数',
   planned: '已计划',
-  month: { title: '本月（{month}）', done: '已完成', held: '已召开' },
+  month: { title: '本月（{month}）', done: '已完成', held: '已召开', open: '正在进行' },
   nothing: '暂无活动',
   officers: '班子成员',
   children: '下级组织',

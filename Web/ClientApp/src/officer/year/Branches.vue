@@ -91,5 +91,6 @@ useNotice(['duties'], load)
 <style scoped>
 thead .number {
   white-space: normal;
+  word-break: keep-all;
 }
 </style>

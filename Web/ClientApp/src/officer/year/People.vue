@@ -16,7 +16,7 @@ import { usePages } from './usePages'
 /** 谈心谈话 and 积极分子考察: the people whom the duty is about, those who still wait first. */
 const props = defineProps<{ id: string; duty: string }>()
 const { t, date } = useFormat()
-const me = useSession().me?.id
+const me = useSession().me?.member
 const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/duties/people', { ...props }))
 const { shown, hasMore, more } = usePages(() => data.value)
 const words = computed(() => `year.${props.duty === 'reviews' ? 'reviews' : 'talks'}`)

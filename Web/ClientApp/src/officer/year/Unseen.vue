@@ -15,7 +15,7 @@ import { usePages } from './usePages'
 /** 未参加: members who have not been seen for months, and those who missed the last gathering without excuse. */
 const props = defineProps<{ id: string }>()
 const { t, term, date } = useFormat()
-const me = useSession().me?.id
+const me = useSession().me?.member
 const { data, refusal, load } = useLoaded(() => get('/api/nodes/{id}/unseen', { id: props.id }))
 const lines = usePages(() => data.value?.lines)
 const absent = usePages(() => data.value?.absent)

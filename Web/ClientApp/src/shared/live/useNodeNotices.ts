@@ -1,4 +1,4 @@
-import { onUnmounted, watch } from 'vue'
+import { onBeforeUnmount, onUnmounted, watch } from 'vue'
 import { useNotice } from '@/shared/live/useNotice'
 import { useLive } from '@/shared/stores/live'
 
@@ -39,5 +39,6 @@ export function useNodeNotices(
     },
     { immediate: true },
   )
-  onUnmounted(() => tell(watched, false))
+  // Before the next screen begins to watch, which may be the same node.
+  onBeforeUnmount(() => tell(watched, false))
 }
