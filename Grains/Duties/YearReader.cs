@@ -30,8 +30,9 @@ public sealed class YearReader(HubDatabase database, DutyQueries duties, BranchP
             from election e left join vote v on v.subject = e.id and v.state <> 'Void' left join gathering g on g.id = v.gathering
             where e.node in {ids} and e.stage in ('Elected', 'Confirmed') group by e.node, e.id, e.stage, e.since
             """));
+        // An evaluation belongs to the period in which it began, and waits for its signature until the grades are released.
         var evaluations = ByNode(await database.Query<Deed>($"""
-            select node, id, at, case when stage = 'Grading' then 0 else 1 end as signed from evaluation where node in {ids} and stage <> 'Rating' and abandoned = 0
+            select node, id, at, case when stage in ('Rating', 'Grading') then 0 else 1 end as signed from evaluation where node in {ids} and abandoned = 0
             """));
         var bulletins = ByNode(await database.Query<Deed>($"select node, id, published_at as at, 1 as signed from bulletin where node in {ids} and published_at >= {begins} and withdrawn_at is null"));
         var dues = await Dues(ids, year, now);

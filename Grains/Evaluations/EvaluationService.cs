@@ -174,6 +174,7 @@ public sealed class EvaluationService(
         var id = Ids.New("ev-");
         return graded.Length == 0 ? Rulebook.EvaluationNobody : new Changes()
             .Must($"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {branch.Node.Id}, {asked.Year}, {asked.OnPaper}, {EvaluationStage.Rating}, {now})")
+            .TouchDuties(branch.Node.Id)
             .Insert($"evaluation_grade (evaluation, year, place, member)", graded.Index(), it => $"{id}, {asked.Year}, {it.Index}, {it.Item.Member}")
             .Then(SecretBoxes.Open(id, graded.Length, EvaluationRules.Grades, raters))
             .Then(ElectionNotices.Send(ElectionNews.Rate, id, branch.Node.Id, asked.OnPaper ? [] : raters, now))
