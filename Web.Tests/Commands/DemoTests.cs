@@ -82,7 +82,7 @@ public sealed class DemoTests : IDisposable
         var now = TimeProvider.System.Now();
         var running = await new DemoMeetings(database, signIns).EnsureAsync(now);
         Assert.Equal(running, await new DemoMeetings(database, signIns).EnsureAsync(now.AddMinutes(5)));
-        Assert.Equal(["Open", "Planned", "Planned", "Signed", "Signed", "Signed"], await database.Query<string>($"select state from gathering order by state"));
+        Assert.Equal(["Open", "Planned", "Planned", "Signed", "Signed", "Signed"], await database.Query<string>($"select state from gathering where epoch <> 'demo' order by state"));
 
         var store = new GatheringStore(database);
         var log = await store.Entries(running, 0, 200, default);
