@@ -55,3 +55,9 @@ const changing = ref(false)
     />
   </div>
 </template>
+
+<style scoped>
+li > :last-child {
+  flex: none;
+}
+</style>

@@ -67,7 +67,7 @@ export default {
     title: 'Branches',
     help: 'Needs help',
     branch: 'Branch',
-    done: 'Done ÷ owed',
+    done: 'Done\u00a0÷ owed',
     missed: '{n} missed in 3 months',
     leaderless: 'No secretary or deputy',
     idle: 'No valid gathering since last quarter',

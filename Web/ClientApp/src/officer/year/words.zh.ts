@@ -61,7 +61,7 @@ export default {
     title: '所属支部',
     help: '需要帮助',
     branch: '支部',
-    done: '完成 ÷ 应完成',
+    done: '完成\u00a0÷ 应完成',
     missed: '近三个月 {n} 项未完成',
     leaderless: '没有书记和副书记',
     idle: '上季度以来没有有效组织生活',
