@@ -42,7 +42,7 @@ public sealed record DutyPolicy(
     public static readonly DutyPolicy Default = new(
         0, new DateOnly(2018, 10, 28), "中国共产党支部工作条例（试行）", ShortestMinutes: 20, SignDays: 7, DuesPercent: 90, LineMonths: 3, CaseMonths: 6,
         [
-            new(DutyIds.BranchMeeting, "党员大会", "Members’ meeting", Cycle.Quarter),
+            new(DutyIds.BranchMeeting, "党员大会", "Members' meeting", Cycle.Quarter),
             new(DutyIds.Lesson, "党课", "Party lesson", Cycle.Quarter),
             new(DutyIds.ThemeDay, "主题党日", "Theme day", Cycle.Month),
             new(DutyIds.CommitteeMeeting, "支委会", "Committee meeting", Cycle.Month),
@@ -54,7 +54,7 @@ public sealed record DutyPolicy(
             new(DutyIds.Reviews, "积极分子考察", "Review of activists", Cycle.HalfYear),
             new(DutyIds.Bulletin, "党务公开", "Bulletin", Cycle.Quarter),
             new(DutyIds.Election, "换届", "Election", Cycle.Year),
-            new(DutyIds.Debrief, "书记述职", "Secretary’s debrief", Cycle.Year),
+            new(DutyIds.Debrief, "书记述职", "Secretary's debrief", Cycle.Year),
             new(DutyIds.SecretaryLesson, "书记讲党课", "Lesson by the secretary", Cycle.Year),
         ]);
 }

@@ -17,7 +17,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
 
     public static readonly Definition Attendance = new(
         "attendance", "到会率", "Attendance",
-        "本期已签署的组织生活中实到的党员人次", "Party members present at the period’s signed gatherings",
+        "本期已签署的组织生活中实到的党员人次", "Party members present at the period's signed gatherings",
         "应到的党员人次（含请假；不含闪聚、支委会和党委会）", "Party members expected, the excused among them; without flash gatherings and committee meetings");
 
     public static readonly Definition CommitteeMeetings = new(
@@ -27,8 +27,8 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
 
     public static readonly Definition DuesSettled = new(
         "duesSettled", "党费结清率", "Dues settled",
-        "已交、免交、减免待批、待核定或未到期的人月", "members’ months that are paid, waived, awaiting relief, not priced or not yet due",
-        "在 Hub 中计收党费的全部人月", "all members’ months of dues in Hub");
+        "已交、免交、减免待批、待核定或未到期的人月", "members' months that are paid, waived, awaiting relief, not priced or not yet due",
+        "在 Hub 中计收党费的全部人月", "all members' months of dues in Hub");
 
     public IReadOnlyList<Definition> Defines { get; } = [Duties, Attendance, CommitteeMeetings, DuesSettled];
 

@@ -54,7 +54,8 @@ const bound = computed(() => ({ ...action.value, is: undefined }))
   place-content: center;
   gap: 0 6px;
   min-height: 2.75rem;
-  padding: 2px 4px;
+  padding: 2px 0;
+  overflow-wrap: normal;
   border: 1px solid transparent;
   border-radius: var(--r-s);
   font-size: 0.8125rem;

@@ -33,7 +33,7 @@ const bind = (row: DutyRow, cell: DutyCell) => ({
   <div v-if="wide" class="card grid" data-testid="duties">
     <div class="line small quiet" aria-hidden="true">
       <span />
-      <span v-for="month in 12" :key="month" class="month">{{ monthOf(month) }}</span>
+      <span v-for="month in 12" :key="month" class="month">{{ monthOf(month).slice(0, 3) }}</span>
     </div>
     <div v-for="row in year.rows" :key="row.id + row.cycle" class="line">
       <h2>{{ say(row) }} <span class="tiny quiet">{{ everyOf(row) }}</span></h2>
@@ -69,7 +69,7 @@ const bind = (row: DutyRow, cell: DutyCell) => ({
 }
 .line {
   display: grid;
-  grid-template-columns: 9.5rem repeat(12, minmax(0, 1fr));
+  grid-template-columns: 9rem repeat(12, minmax(0, 1fr));
   gap: 4px;
 }
 .month {
