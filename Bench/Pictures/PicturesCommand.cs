@@ -15,9 +15,10 @@ internal static class PicturesCommand
     /// <summary>Who looks (a row of the table of sign-ins that the demo prints) and at what. LIVE and OVER stand for gatherings, BRANCH for the branch that meets, CHAT for that of the smallest group.</summary>
     private static readonly (int Who, string[] Screens)[] Shots =
     [
-        (1, ["/", "/room/LIVE", "/minutes/OVER", "/branch/BRANCH", "/chat/CHAT", "/points", "/me", "/me/life", "/me/rights", "/me/privacy", "/me/month", "/me/data", "/me/programs", "/ask", "/transfer", "/transfer/new",
+        (1, ["/", "/room/LIVE", "/minutes/OVER", "/branch/BRANCH", "/chat/CHAT", "/points", "/me", "/me/life", "/me/rights", "/me/privacy", "/me/month", "/me/work", "/me/data", "/me/programs", "/ask", "/transfer", "/transfer/new",
             "/card/new", "/groups", "/groups/find", "/groups/new/virtual", "/register", "/find", "/search", "/declare", "/declare/status", "/password", "/forgot"]),
-        (4, ["/org", "/org/year", "/org/year/BRANCH/talks", "/org/unseen/BRANCH", "/summon", "/console/LIVE", "/hall/LIVE", "/console/OVER", "/desk", "/org/transfers", "/org/pocket", "/org/cards", "/org/members", "/org/birthdays",
+        (4, ["/org", "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
+            "/org/year", "/org/year/BRANCH/talks", "/org/unseen/BRANCH", "/summon", "/console/LIVE", "/hall/LIVE", "/console/OVER", "/desk", "/org/transfers", "/org/pocket", "/org/cards", "/org/members", "/org/birthdays",
             "/org/offices", "/org/development", "/org/declarations", "/org/corrections", "/org/import", "/org/export", "/org/audit", "/org/virtual"]),
         (6, ["/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
     ];

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Grains.Desks;
 using Grains.Gateways;
 
 namespace Grains.Tests.Gateways;
@@ -21,6 +22,9 @@ internal sealed class Node : IGatewayObserver
         (_grains, _member, _listener) = (grains, member, grains.Listen<IGatewayObserver>(this));
 
     public string Member => _member;
+
+    /// <summary>Notices for the desk come a moment after any other, so only a test that is about them hears them.</summary>
+    public bool HearsDesk { get; set; }
 
     public static async Task<Node> UpAsync(IGrainFactory grains, string member)
     {
@@ -49,7 +53,7 @@ internal sealed class Node : IGatewayObserver
 
     public Task Told(string member, MemberPush push)
     {
-        if (member == _member)
+        if (member == _member && (HearsDesk || push.Notice?.Kind != DeskGrain.Notice))
         {
             _told.Writer.TryWrite(push);
         }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using Grains.Branches;
+using Grains.Bulletins;
 using Grains.Cards;
 using Grains.Censuses;
 using Grains.Clubs;
@@ -9,6 +10,7 @@ using Grains.Consultations;
 using Grains.Corrections;
 using Grains.Coverage;
 using Grains.Declarations;
+using Grains.Desks;
 using Grains.Development;
 using Grains.Dues;
 using Grains.Elections;
@@ -26,6 +28,8 @@ using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Plans;
 using Grains.Posts;
+using Grains.Reports;
+using Grains.Results;
 using Grains.Rules;
 using Grains.Settings;
 using Grains.Study;
@@ -189,6 +193,12 @@ public sealed class RightsMatrixTests
         .. Of("a reader of the item who may summon in the group", typeof(StartTogether)),
         .. Of("the author of the message", typeof(MakeSuggestion)),
         .. Of("its owner", typeof(AnswerSuggestion)),
+        .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
+        .. Of("Personnel", typeof(IssueForm), typeof(WithdrawForm)),
+        .. Of("Personnel of the branch itself; the level above where it has no secretary and no deputy", typeof(SendReport)),
+        .. Of("Personnel, or the node's publicity officer", typeof(DraftBulletin), typeof(WriteBulletin), typeof(WithdrawBulletin)),
+        .. Of("any member for their own branch; Personnel for a unit", typeof(EnterResult)),
+        .. Of("the secretary or a deputy; the level above where there is neither", typeof(DecideResult)),
         .. Of("an organiser", typeof(SaveClass), typeof(CancelClass), typeof(RemoveParticipant), typeof(SetClassPlaces), typeof(RevokeCertificate), typeof(SaveBase), typeof(AddVisit)),
         .. Of("an organiser, never for oneself", typeof(CheckInByName)),
         .. Of("an organiser; to enrol, leave or sit an exam, a member who may see the class", typeof(TrainingRequest)),

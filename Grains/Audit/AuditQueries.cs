@@ -69,7 +69,8 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
             where a.actor <> {member} and a.id < {before ?? long.MaxValue} and (a.action like '%.look' or a.action like '%.export')
                 and (a.subject = {member}
                     or a.subject in (select gathering from roster_line where member = {member})
-                    or (a.action in ('duty.look', 'unseen.look', 'people.look', 'people.export', 'gap.members.look') and a.subject in (select id from mine))
+                    or (a.action in ('duty.look', 'unseen.look', 'people.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
+                        and a.subject in (select id from mine))
                     or (a.action = 'transfer.pocket.look' and a.subject in (select id from mine) and exists (
                         select 1 from member m where m.id = {member} and {Transfers.PocketService.WasListed($"a.at")})))
             order by a.id desc limit {count}

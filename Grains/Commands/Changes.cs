@@ -69,13 +69,13 @@ public sealed class Changes
     public Changes TellPage(string node, string kind, string id)
     {
         _notices.Add(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
-        return this;
+        return DeskGrain.Follows(kind) ? TellDesk(node) : this;
     }
 
     /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
     public Changes TellDesk(string node)
     {
-        _notices.Add(grains => grains.GetGrain<IDeskGrain>(0).Changed(node).Ignore());
+        _notices.Add(grains => grains.Known<IDeskGrain>(IDeskGrain.Key).Changed(node).Ignore());
         return this;
     }
 

@@ -353,7 +353,7 @@ public sealed class CorrectionService(
             order by c.due_at, c.id limit {Paging.Most}
             """, cancellation))
             .Where(one => Ask(officer, one) is null)
-            .Select(static one => new Matter(MatterKind.Correction, one.Id, null, one.FiledAt.Moment(), one.DueAt.Moment()));
+            .Select(static one => new Matter(MatterKind.Correction, one.Id, null, one.FiledAt.Moment(), one.DueAt.Moment()) { At = IsAbove(one) || one.Barred.Length > 0 ? null : one.Node });
 
     /// <summary>Reminds those who decide of what nobody has answered.</summary>
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)

@@ -190,9 +190,13 @@ public sealed class DeclarationService(
             .Select(line => line with { Due = workingDays.EndOf(line.At.Moment(), steps.Value.StepDays).ToUnixTimeMilliseconds() }),
     ];
 
-    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
-        (await Waiting(DeskScope.Near(DeskScope.NodesOf(officer)), cancellation))
-            .Select(static line => new Matter(MatterKind.Declaration, line.Id, null, line.At.Moment(), line.Due.Moment()));
+    async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var lines = await Waiting(DeskScope.Near(DeskScope.NodesOf(officer)), cancellation);
+        var desks = lines.Count == 0 ? [] : (await database.Query<(string Id, string Node)>(
+            $"select id, node from declaration where id in {lines.Select(static it => it.Id).ToArray()}", cancellation)).ToDictionary();
+        return lines.Select(line => new Matter(MatterKind.Declaration, line.Id, null, line.At.Moment(), line.Due.Moment()) { At = desks.GetValueOrDefault(line.Id) });
+    }
 
     private Task<Declaration?> Find(string id) => database.First<Declaration>($"""
         select d.id, d.member, d.name, d.category, d.joined, d.region, d.place, d.employer, d.phone, d.note, d.node, n.path as node_path, d.state

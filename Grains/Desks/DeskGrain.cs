@@ -8,8 +8,10 @@ namespace Grains.Desks;
 
 /// <summary>Tells officers that a line of their desk is new or finished. Commands reach it by <see cref="Changes.TellDesk"/>.</summary>
 [Alias("desk-grain")]
-public interface IDeskGrain : IGrainWithIntegerKey
+public interface IDeskGrain : IGrainWithStringKey
 {
+    const string Key = "desks";
+
     [Alias("changed")]
     Task Changed(string node);
 }
@@ -18,6 +20,9 @@ public interface IDeskGrain : IGrainWithIntegerKey
 public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
 {
     public const string Notice = "desk";
+
+    /// <summary>Whether a notice for a node's page may also mean a line of its desk.</summary>
+    public static bool Follows(string kind) => kind is "transfer" or "card" or "correction" or "election" or NoticeKinds.Declarations or NoticeKinds.Development or NoticeKinds.Offices;
 
     /// <summary>Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.</summary>
     public async Task Changed(string node)

@@ -28,6 +28,16 @@ public static class DeskScope
         select id from near
         """;
 
+    /// <summary>The nodes for which an officer of these answers: they themselves, their groups, and below them as far as there is neither a secretary nor a deputy.</summary>
+    public static Sql Answered(string[] nodes) => $"""
+        with recursive answered (id) as (
+            select id from node where id in {nodes}
+            union
+            select n.id from answered join node n on n.parent = answered.id
+            where n.dissolved_at is null and not exists (select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and o.ended_at is null))
+        select id from answered
+        """;
+
     /// <summary>Paths of the nodes whose files the actor keeps, without those that lie below another.</summary>
     public static string[] PathsOf(Actor actor) => PathsOf(actor, Rights.AskPersonnel);
 

@@ -73,9 +73,9 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     ];
 
     /// <summary>A matter belongs to the lowest post at which it would also wait for somebody who held no other.</summary>
-    private static async Task<IEnumerable<(string Node, Matter Matter)>> ByPost(IDesk feature, Actor officer, DateTimeOffset now, CancellationToken cancellation)
+    private async Task<IEnumerable<(string Node, Matter Matter)>> ByPost(IDesk feature, Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        List<Matter> left = [.. await feature.Waits(officer, now, cancellation)];
+        var left = await Owned([.. await feature.Waits(officer, now, cancellation)], officer, cancellation);
         var posts = officer.Offices.GroupBy(static it => it.Node).OrderByDescending(static it => it.First().Path.AsSpan().Count('/')).ThenBy(static it => it.Key, StringComparer.Ordinal).ToArray();
         var placed = new List<(string, Matter)>();
         foreach (var post in posts.SkipLast(1).TakeWhile(_ => left.Count > 0))
@@ -86,6 +86,14 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
         }
 
         return placed.Concat(left.Select(it => (posts.LastOrDefault()?.Key ?? officer.Node, it)));
+    }
+
+    private async Task<List<Matter>> Owned(List<Matter> matters, Actor officer, CancellationToken cancellation)
+    {
+        string[] places = [.. matters.Select(static it => it.At).OfType<string>().Distinct()];
+        var own = places is [] ? [] : await database.Query<string>(
+            $"select id from node where id in {places} and id in ({DeskScope.Answered([.. officer.Offices.Select(static it => it.Node)])})", cancellation);
+        return matters.ConvertAll(it => it.At is null || own.Contains(it.At) ? it : it with { Theirs = true });
     }
 
     // Some features give all matters of a node the node's id.

@@ -19,6 +19,8 @@ public enum MatterKind
     Candidates, Elected, Evaluation,
     /// <summary>Flags and appeals of a gathering.</summary>
     Flags,
+    /// <summary>A report to send, and a result to confirm.</summary>
+    Form, Result,
     /// <summary>A member has left the company, and the relation has not followed.</summary>
     Leaver,
     /// <summary>An enterprise whose instructor's post has ended: for its officers, and for those to whom it is offered.</summary>
@@ -45,6 +47,9 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
 {
     /// <summary>It is somebody else's to do, so it is never ochre for this reader and never counts for the badge.</summary>
     public bool Theirs { get; init; }
+
+    /// <summary>Where it waits, if the level above only looks on. For those who do not answer for this node, it is <see cref="Theirs"/>.</summary>
+    public string? At { get; init; }
 
     /// <summary>Chooses among the kind's words: the client looks for <c>org.KIND.VARIANT.one</c> before <c>org.KIND.one</c>, and so for <c>act</c> and <c>line</c>.</summary>
     public string? Variant { get; init; }

@@ -194,12 +194,12 @@ public sealed class DevelopmentService(
     // A cross join begins with those who are due, not with everybody in the subtree.
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await database.Query<DueRow>($"""
-            select d.member, d.due from development d cross join member m
+            select d.member, d.due, m.node from development d cross join member m
             where m.id = d.member and m.category = d.stage and d.due <= {calendar.DateOf(now).AddDays(DaysAhead)} and m.id <> {officer.Member}
                 and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer))})
             order by d.due, d.member limit {BoardMost}
             """, cancellation))
-            .Select(row => new Matter(MatterKind.Development, row.Member, null, null, new DateTimeOffset(row.Due, TimeOnly.MaxValue, calendar.Offset)));
+            .Select(row => new Matter(MatterKind.Development, row.Member, null, null, new DateTimeOffset(row.Due, TimeOnly.MaxValue, calendar.Offset)) { At = row.Node });
 
     /// <summary>People in development in the subtree, the earliest date first. What is on record counts only for the stage that the person is in.</summary>
     public Task<IReadOnlyList<DevelopmentLine>> Board(string path, CancellationToken cancellation) => database.Query<DevelopmentLine>($"""
@@ -213,7 +213,7 @@ public sealed class DevelopmentService(
         """, cancellation);
 
     [method: ExplicitConstructor]
-    private sealed record DueRow(string Member, DateOnly Due);
+    private sealed record DueRow(string Member, DateOnly Due, string Node);
 
     [method: ExplicitConstructor]
     private sealed record DatesRow(DateTimeOffset CreatedAt, DateOnly? JoinedOn);

@@ -59,8 +59,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
     public async Task<DuesDeskView?> Read(Actor by, string id, DateOnly? month)
     {
         var rights = await directory.RightsOf(by);
-        if (rights.Map.Find(id) is not { DissolvedAt: null } node
-            || !(rights.Leads(id) || rights.Serves(id) || (Rights.AskOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path))))
+        if (Opens(rights, id) is not { } node)
         {
             return null;
         }
@@ -68,6 +67,13 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
         var first = (month ?? Today).FirstOfMonth();
         return new DuesDeskView(first, await Worklist(rights, node), await sums.Of(rights, node, first, Today));
     }
+
+    /// <summary>The first of the sums that <see cref="Read"/> gives, for the same readers.</summary>
+    public async Task<DuesSum?> Sum(Actor by, string id, DateOnly month) =>
+        await directory.RightsOf(by) is { Map.FirstMonth: not null } rights && Opens(rights, id) is { } node ? (await sums.Of(rights, node, month, Today))[0] : null;
+
+    private static BooksNode? Opens(FundRights rights, string id) => rights.Map.Find(id) is { DissolvedAt: null } node
+        && (rights.Leads(id) || rights.Serves(id) || (Rights.AskOperator(rights.By) is null && node.Parent is null && Rights.IsOfficerOf(rights.By, node.Path))) ? node : null;
 
     /// <summary>A secretary sees only who is overdue in their own branch.</summary>
     public async Task<MoneyPage<PayerLine>?> Payers(Actor by, string id, PayerFilter filter, DateOnly? month, string? name, int page)

@@ -39,6 +39,9 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     public bool IsEmpty =>
         _entries.Count + _marks.Count + _reactions.Count + _audit.Count + _ballots.Count + _counts.Count + _changes.Count + _facts.Count == 0 && Terms is null;
 
+    /// <summary>The state has changed, or a flag or an appeal is new or decided.</summary>
+    public bool ChangesDesk => News.Count > 0 || _facts.Exists(static it => it is FlagFact or FlagsSettled or AppealFact or Minutes.MinutesVersion);
+
     public long NextSeq => head + _entries.Count + 1;
 
     public void Add(Entry entry) => _entries.Add(entry);

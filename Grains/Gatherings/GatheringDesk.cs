@@ -17,19 +17,21 @@ public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, Dut
         // Minutes are signed by those who met; those above are not waited for.
         string[] own = [.. officer.Offices.Select(static o => o.Path).Where(path => Rights.Convenes(officer, path))];
         var minutes = await database.Query<Row>($"""
-            select id, type, topic, node_path as path, summoner, closed_at as at from gathering
+            select id, type, topic, node_path as path, summoner, closed_at as at, node from gathering
             where node_path in {own} and state = 'Closed' order by closed_at, id limit {Paging.Most}
             """, cancellation);
         var flagged = await database.Query<Row>($"""
-            select g.id, g.type, g.topic, g.node_path as path, g.summoner, w.at
+            select g.id, g.type, g.topic, g.node_path as path, g.summoner, w.at,
+                case when g.summoner = {officer.Member} or exists (select 1 from appeal a where a.gathering = g.id and a.restored is null) then null else g.node end as node
             from ({Judged(officer.Member, IsTurnOf(officer))}) w
             join gathering g on g.id = w.gathering
             where g.summoner = {officer.Member} or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
             order by w.at, g.id limit {Paging.Most}
             """, cancellation);
         var signDays = minutes.Count == 0 ? 0 : (await policies.Versions(cancellation)).On(calendar.DateOf(now)).SignDays;
-        return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, it.At.AddDays(signDays)))
-            .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At))));
+        return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
+            .Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, it.At.AddDays(signDays)) { Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path) })
+            .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At)) { At = it.Node }));
     }
 
     /// <summary>Where flags or appeals wait, and since when. An appeal waits for another officer than the one who hid the message.</summary>
@@ -64,5 +66,5 @@ public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, Dut
     }
 
     [method: ExplicitConstructor]
-    private sealed record Row(string Id, GatheringType Type, string Topic, string Path, string Summoner, DateTimeOffset At);
+    private sealed record Row(string Id, GatheringType Type, string Topic, string Path, string Summoner, DateTimeOffset At, string? Node);
 }

@@ -1,3 +1,4 @@
+using Grains.Desks;
 using Grains.Gateways;
 using Grains.Members;
 using Grains.Plans;
@@ -297,6 +298,10 @@ internal sealed partial class GatheringGrain(
         }
 
         draft.TellMembers(GrainFactory);
+        if (draft.ChangesDesk)
+        {
+            GrainFactory.Known<IDeskGrain>(IDeskGrain.Key).Changed(room.Charter.Node).Ignore();
+        }
 
         if (!room.IsOpen)
         {

@@ -11,7 +11,7 @@ namespace Grains.Inbox;
 /// half past eight. Officers are checked in batches during the hour before; after a crash the check starts over.
 /// </summary>
 public sealed class MorningDigest(
-    HubDatabase database, IOrganisationStore organisation, IEnumerable<IDesk> features, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
+    HubDatabase database, IOrganisationStore organisation, DeskService desk, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDueSource
 {
     internal const string Place = "desk";
@@ -52,17 +52,14 @@ public sealed class MorningDigest(
             """);
         foreach (var (member, officer) in await organisation.Actors([.. officers], CancellationToken.None))
         {
-            foreach (var feature in features)
+            // What was put off, or is somebody else's to do, rings no phone.
+            if (Array.Exists((await desk.Read(officer)).Matters, static it => !it.Theirs))
             {
-                if ((await feature.Waits(officer, now, CancellationToken.None)).Any())
-                {
-                    // One moment for all: what reads alike is handed over together.
-                    await database.Execute($"""
-                        insert into inbox (member, event, urgency, place, at, next_at)
-                        values ({member}, {line}, {Urgency.Digest}, {Place}, {begins}, {begins}) on conflict do nothing
-                        """);
-                    break;
-                }
+                // One moment for all: what reads alike is handed over together.
+                await database.Execute($"""
+                    insert into inbox (member, event, urgency, place, at, next_at)
+                    values ({member}, {line}, {Urgency.Digest}, {Place}, {begins}, {begins}) on conflict do nothing
+                    """);
             }
         }
 

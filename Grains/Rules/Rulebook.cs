@@ -736,6 +736,28 @@ public static class Rulebook
     // Reports, bulletins and results
     public static readonly Refusal PutOffDays = new("desk.put-off-days", "最多暂缓 7 天。", "A line can be put off for 7 days at most.", 400);
     public static readonly Refusal PutOffLate = new("desk.put-off-late", "这件事已经到期，不能再暂缓。", "This is past its deadline and cannot be put off.");
+    public static readonly Refusal FormIssuer = new("form.issuer", "报表由支部的上级下发。", "Forms are issued by the levels above the branches.");
+    public static readonly Refusal FormText = new("form.text", "请写明名称、依据和用途；每项和每个问题最多 500 字。", "Give a title, a basis and a purpose. Each of them, and each question, can have 500 characters at most.", 400);
+    public static readonly Refusal FormDeadline = new("form.deadline", "截止日期不能已经过去，不能早于报告期，也不能晚于一年后。", "The deadline cannot be in the past, before the period begins, or more than a year away.", 400);
+    public static readonly Refusal FormEmpty = new("form.empty", "请至少选一项指标，或提一个问题。", "Choose at least one figure, or ask a question.", 400);
+    public static readonly Refusal FormQuestions = new("form.questions", "一份报表最多提 5 个问题。", "A form can have 5 questions at most.", 400);
+    public static readonly Refusal FormKnown = new("form.known", "有一个问题问的是系统里已有的数字，请改选对应的指标。", "One of the questions asks for a figure that Hub already has. Choose that figure instead.", 400);
+    public static readonly Refusal FormProof = new("form.proof", "不得要求照片或笔记作为佐证（为基层减负若干规定）。", "A form may not ask for photos or notes as proof (2024 rules on easing the burden on branches).", 400);
+    public static readonly Refusal ReportSent = new("report.sent", "这份报表已经报送，之后的变化会列为调整。", "This report has already been sent. Later changes are listed as adjustments.");
+    public static readonly Refusal ReportOwn = new("report.own", "报表由支部自己报送。", "A branch sends its report itself.", 403);
+    public static readonly Refusal ReportAnswer = new("report.answer", "请按要求回答每个问题，文字最多 500 字。", "Answer each question in the form it asks for, in 500 characters at most.", 400);
+    public static readonly Refusal ReportChanged = new("report.changed", "数字刚有变化，请再看一遍后报送。", "A figure has just changed. Look at it again before you send the report.");
+    public static readonly Refusal BulletinTitle = new("bulletin.title", "请写一个不含人名的标题，最多 100 字。", "Write a title of at most 100 characters that names nobody.", 400);
+    public static readonly Refusal BulletinChanged = new("bulletin.changed", "别人刚改过这份草稿。请先复制你的文字，再重新打开。", "Somebody has just changed this draft. Copy your words, then open it again.");
+    public static readonly Refusal BulletinPublished = new("bulletin.published", "已经发布，不能再改。可以撤回后重新起草。", "It has been published and cannot be changed. You can withdraw it and draft another.");
+    public static readonly Refusal ResultTitle = new("result.title", "请写成果名称，最多 500 字。", "Give the result a title of at most 500 characters.", 400);
+    public static readonly Refusal ResultDay = new("result.day", "请填取得成果的日期，不能晚于今天。", "Give the day of the result. It cannot be in the future.", 400);
+    public static readonly Refusal ResultLink = new("result.link", "只能填一个以 https:// 开头的链接。", "Give one link that begins with https://.", 400);
+    public static readonly Refusal ResultPeople = new("result.people", "只能选本组织的同志，最多 50 人。", "Choose at most 50 people, all of this organisation.", 400);
+    public static readonly Refusal ResultsWaiting = new("result.waiting", "你已有 20 项成果等待确认，请稍后再登记。", "You have 20 results waiting to be confirmed. Enter more later.");
+    public static readonly Refusal ResultSecretary = new("result.secretary", "成果由书记或副书记确认。", "Results are confirmed by the secretary or a deputy.", 403);
+    public static readonly Refusal ResultDecided = new("result.decided", "这项成果已经有人处理了。", "Somebody has already decided on this result.");
+    public static readonly Refusal ResultReason = new("result.reason", "请写明退回的原因，最多 500 字。", "Say why you return it, in 500 characters at most.", 400);
 
     // Assessment, task books and goals
 

@@ -47,8 +47,7 @@ public sealed class StatisticsService(HubDatabase database, IGrainFactory grains
         var ratios = totals.Ratios();
         if (line == Line.Territorial)
         {
-            var converted = await Converted(node.Path, now - ConversionReach, cancellation);
-            ratios = [.. ratios, new Ratio(Definitions.Converted, converted, converted + totals.Unregistered)];
+            ratios = [.. ratios, await Conversion(node, totals, cancellation)];
         }
 
         return new NodeFigures(
@@ -76,6 +75,10 @@ public sealed class StatisticsService(HubDatabase database, IGrainFactory grains
             counts.Position.AsOf, totals, seats, enterprises,
             [new Ratio(Definitions.Joint, totals.JointBranches, totals.Branches), .. enterprises?.Ratios() ?? []]);
     }
+
+    /// <summary>Every ratio that tells how the subtree stands today.</summary>
+    public async Task<Ratio[]> Ratios(NodeRow node, CancellationToken cancellation) => await Coverage(node, cancellation) is not { } coverage ? []
+        : [.. coverage.Organisations.Ratios(), await Conversion(node, coverage.Organisations, cancellation), .. coverage.Ratios];
 
     /// <summary>The enterprises of the subtree that are in business; null where there is none, so that no ratio has a denominator.</summary>
     public async Task<EnterpriseFigures?> Enterprises(string path, CancellationToken cancellation)
@@ -140,6 +143,12 @@ public sealed class StatisticsService(HubDatabase database, IGrainFactory grains
         where {Below(path)} and m.category = {category} and m.relation = {relation} and m.id > {after ?? ""}
         order by m.id limit {Paging.Default}
         """, cancellation);
+
+    private async Task<Ratio> Conversion(NodeRow node, Composition totals, CancellationToken cancellation)
+    {
+        var converted = await Converted(node.Path, clock.Now() - ConversionReach, cancellation);
+        return new Ratio(Definitions.Converted, converted, converted + totals.Unregistered);
+    }
 
     /// <summary>Party members who became registered since, and are.</summary>
     private Task<long> Converted(string path, DateTimeOffset since, CancellationToken cancellation) => database.First<long>($"""

@@ -1,5 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
+using Grains.Bulletins;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Text;
@@ -33,7 +34,11 @@ public sealed record StudyBrief(
 /// <param name="RemindAt">Today's reading reminder, if the member has set one.</param>
 public sealed record StudyWeek(
     DateOnly Monday, int Number, StudyBrief[] Items, StudyBrief[] Urgent, StudyBrief[] Corrected, StudyBrief? Pick, StudyReply[] Replies, string[] OnTopic,
-    string[]? Interests = null, DateTimeOffset? RemindAt = null);
+    string[]? Interests = null, DateTimeOffset? RemindAt = null)
+{
+    /// <summary>Their titles stand under 动态.</summary>
+    public IReadOnlyList<BulletinLine>? Bulletins { get; init; }
+}
 
 /// <summary>A page with one item.</summary>
 /// <param name="Text">Absent where it was withdrawn.</param>
@@ -96,9 +101,12 @@ public sealed class Readership(
         var first = StudyRules.MondayOf(monday ?? today);
         var (reading, brief) = (await Of(by, own), Brief(own));
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
+        // One that is published on a Sunday is still news on Monday.
+        var bulletins = await database.Query<BulletinLine>(
+            BulletinQueries.Between(by, calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue), calendar.At(first.AddDays(7), TimeOnly.MinValue)), cancellation);
         if (monday is not null)
         {
-            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], []);
+            return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], []) { Bulletins = bulletins };
         }
 
         var urgent = Merge((await shelves.Today()).Urgent, reading, now).Where(it => it.UrgentAt > now - Shelves.UrgentFor && !own.Opened.ContainsKey(it.Id));
@@ -108,7 +116,8 @@ public sealed class Readership(
             first, StudyRules.NumberOf(first), [.. items.Select(brief)], [.. urgent.Select(brief)],
             [.. corrected.Where(static it => it is { Item.WithdrawnAt: null }).Select(it => brief(it!.Value.Place))], pick is null ? null : brief(pick),
             await Replies(by, reading, now, cancellation), [.. items.Where(own.IsOnTopic).Select(static it => it.Id)],
-            own.Interests, own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null);
+            own.Interests, own.Reminder is { } minute ? calendar.At(today, TimeOnly.MinValue.AddMinutes(minute)) : null)
+        { Bulletins = bulletins };
     }
 
     /// <summary>The item; null where it is not there for this member.</summary>

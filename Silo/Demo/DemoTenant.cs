@@ -58,6 +58,7 @@ internal static class DemoTenant
         await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(database, registered.Node, absent: signIns[2].Number);
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
+        await DemoRecords.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());

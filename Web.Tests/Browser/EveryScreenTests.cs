@@ -20,6 +20,7 @@ public sealed class EveryScreenTests(DemoHub hub)
     [
         "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/leavers", "/org/cards", "/org/unit-transfer",
         "/org/coverage", "/org/instructors", "/org/visits", "/org/coverage-policy", "/org/grid-card/b-demogrid00000000000000",
+        "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures?figure=attendance",
         "/org/elections", "/org/approvals", "/elections/el-demo-above",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
@@ -29,7 +30,7 @@ public sealed class EveryScreenTests(DemoHub hub)
 
     private static readonly string[] Members =
     [
-        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/me/suggestions", "/me/life", "/me/programs",
+        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/me/suggestions", "/me/work", "/me/life", "/me/programs",
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/account", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
         "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password", "/forgot", "/accessibility",
         $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",

@@ -16,7 +16,8 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
     {
         await using var desk = await hub.VisitAsync("operator", phone: false);
         await desk.SignInAsync(hub.SignIns[6]);
-        await desk.At("nav-operate").ClickAsync();
+        await desk.At("nav-desk").ClickAsync();
+        await desk.At("org-operate").ClickAsync();
         await Expect(desk.At("operate-rooms")).ToHaveTextAsync("0");
         await desk.ShootAsync("operate-quiet");
 
@@ -45,7 +46,7 @@ public sealed class OperateScreenTests(DemoHub hub) : IClassFixture<DemoHub>
         await member.ReturnAsync(hub.SignIns[1]);
         await member.Page.GotoAsync("/operate");
         await Expect(member.At("operate-rooms")).ToHaveCountAsync(0);
-        await Expect(member.At("nav-operate")).ToHaveCountAsync(0);
+        await Expect(member.At("nav-desk")).ToHaveCountAsync(0);
     }
 
     [Fact]

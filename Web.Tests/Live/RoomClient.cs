@@ -21,7 +21,8 @@ public sealed class RoomClient : IAsyncDisposable
         hub.On<JsonElement>("frame", f => _frames.Writer.TryWrite(f.Clone()));
         foreach (var name in new[] { "resync", "roster", "branch", "news", "points", "consultation", "notice", "bye" })
         {
-            hub.On<JsonElement>(name, e => _events.Writer.TryWrite((name, e.Clone())));
+            // Notices for the desk come a moment after any other: a test that is about them waits for "desk".
+            hub.On<JsonElement>(name, e => _events.Writer.TryWrite((name == "notice" && e.GetProperty("kind").GetString() == "desk" ? "desk" : name, e.Clone())));
         }
 
         // Not awaited in the handler: the stop waits for it to end.

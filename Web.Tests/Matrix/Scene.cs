@@ -25,6 +25,8 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public string Transfer { get; init; } = "t-none";
     public LessonScene Lessons { get; init; } = new();
     public TrainingScene Training { get; init; } = TrainingScene.None;
+    public RecordsScene Records { get; init; } = new();
+
     public VoteScene Votes { get; init; } = new();
     public string Paper { get; init; } = "p-none";
 
@@ -115,6 +117,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
             Lessons = await LessonScene.SetAsync(hub, Speaks),
+            Records = await RecordsScene.SetAsync(hub, Speaks),
             Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",

@@ -1,5 +1,6 @@
 using Grains.Absences;
 using Grains.Accounts;
+using Grains.Bulletins;
 using Grains.Corrections;
 using Grains.Development;
 using Grains.Duties;
@@ -30,7 +31,7 @@ public sealed class NoticeRoutes : IRoutes
 
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
-    NoticeQueries notices, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
+    NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
     Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections,
     LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
 {
@@ -47,6 +48,8 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.BestLesson, it.Lesson, it.Node, it.NodeName, it.At) { Title = it.Title }),
             .. (await lessons.WithdrawnFrom(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.LessonWithdrawn, it.Id, "", "", it.WithdrawnAt!.Value) { Title = it.Title }),
+            .. (await bulletins.Namings(member)).Where(it => it.Agreed is null && it.At > since).Select(static it =>
+                new NoticeView(NoticeKind.Naming, it.Id, "", it.NodeName, it.At) { Title = it.Title }),
             .. (await suggestions.OfOwner(by, cancellation)).Where(static it => it.State == SuggestionState.Open).Select(static it =>
                 new NoticeView(NoticeKind.Suggestion, it.Id, "", "", it.At) { Name = it.AuthorName }),
             .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
@@ -145,6 +148,8 @@ public enum NoticeKind
     /// <summary>Somebody answered the member in a chat or gathering.</summary>
     Answer,
     Mention,
+    /// <summary>A bulletin would like to name the member.</summary>
+    Naming,
     BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered, DisputeAnswered,
     /// <summary>A notice was put on top of a chat.</summary>
     Announcement,

@@ -23,7 +23,6 @@ public sealed class StatisticsRoutes : IRoutes
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/definitions", static (IEnumerable<IFigures> features) => Answers.Ok<IReadOnlyList<Definition>>([.. Definitions.All, .. features.SelectMany(static it => it.Defines)]));
         api.MapGet("/nodes/{id}/counts", Counts);
         api.MapGet("/nodes/{id}/counts/names", Names);
         api.MapGet("/nodes/{id}/counts.csv", (string id, string? line, HttpContext context, StatisticsTable table, CancellationToken cancellation) =>

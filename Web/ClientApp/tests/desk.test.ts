@@ -1,9 +1,13 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { createPinia } from 'pinia'
+import { beforeAll, describe, expect, it, vi } from 'vitest'
 import type { MatterView } from '@/shared/api/schema'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import Matter from '@/officer/org/Matter.vue'
+import Org from '@/officer/org/Org.vue'
+import { useDesk } from '@/shared/stores/desk'
+import { useSession } from '@/shared/stores/session'
 
 const DAY = 86_400_000
 const row = (matter: Partial<MatterView>) =>
@@ -36,7 +40,7 @@ describe('what waits for an officer', () => {
     expect(leadsTo({ count: 2 })).toBe('/org/transfers')
   })
   it('leads to the most urgent one where there is no list', () => {
-    expect(leadsTo({ kind: 'minutes', count: 3, id: 'g-1' })).toBe('/minutes/g-1')
+    expect(leadsTo({ kind: 'minutes', count: 3, id: 'g-1' })).toBe('/minutes/g-1?sign')
   })
   it('says how long it waits, and past the limit by how much', () => {
     const late = row({ since: Date.now() - 5 * DAY, due: Date.now() - 2 * DAY })
@@ -46,5 +50,49 @@ describe('what waits for an officer', () => {
   })
   it('does not pretend to have counted more than a page', () => {
     expect(row({ kind: 'correction', count: 200 }).text()).toContain('99+')
+  })
+})
+
+describe('the desk', () => {
+  const KINDS = ['transfer', 'minutes', 'form', 'result', 'card'] as const
+  const linesOf = (node: string) =>
+    KINDS.map((kind) => ({ kind, node, count: 3, late: kind === 'form' ? 3 : 0, id: 'x', theirs: false }))
+  function open(matters: MatterView[], nodes: string[]) {
+    vi.stubGlobal('fetch', () => new Promise(() => undefined))
+    const pinia = createPinia()
+    useSession(pinia).me = {
+      offices: nodes.map((node) => ({ node, role: 'secretary', nodeName: `支部${node}` })),
+    } as never
+    const desk = useDesk(pinia)
+    desk.matters = matters
+    const stubs = { RouterLink: RouterLinkStub, Tools: true, Next: true }
+    return { desk, page: mount(Org, { global: { plugins: [i18n, pinia], stubs } }) }
+  }
+
+  it('shows seven lines by post, each with one button, and the rest behind 更多', async () => {
+    const { page } = open([...linesOf('b-2'), ...linesOf('b-1')], ['b-1', 'b-2'])
+    const posts = () =>
+      page.findAll('[data-testid=org-post]').map((it) => [it.find('h2').text(), it.findAll('li').length])
+    expect(posts()).toEqual([
+      ['支部b-2', 5],
+      ['支部b-1', 2],
+    ])
+    expect(page.findAll('li').map((it) => it.findAll('a, button').length)).toEqual(Array(7).fill(1))
+    await page.find('[data-testid=org-more]').trigger('click')
+    expect(posts()).toEqual([
+      ['支部b-2', 5],
+      ['支部b-1', 5],
+    ])
+  })
+  it('counts late lines for the badge, not late matters', () => {
+    expect(open(linesOf('b-1'), ['b-1']).desk.late).toBe(1)
+  })
+  it('is never ochre for what is somebody else’s to do', () => {
+    expect(row({ due: Date.now() - DAY, theirs: true }).classes()).not.toContain('late')
+  })
+  it('says that there is nothing to do, and shows the next gathering', () => {
+    const { page } = open([], ['b-1'])
+    expect(page.text()).toContain('今天没有要办的事')
+    expect(page.find('next-stub').exists()).toBe(true)
   })
 })

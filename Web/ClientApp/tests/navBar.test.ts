@@ -33,10 +33,23 @@ describe('the side bar', () => {
   })
 })
 
+describe('an officer', () => {
+  it('has four tools in the navigation beside the search', () => {
+    const pinia = createPinia()
+    useSession(pinia).me = { operator: true, offices: [{ node: 'b-1', role: 'secretary' }] } as never
+    const router = createRouter({
+      history: createMemoryHistory(),
+      routes: [{ path: '/:rest(.*)*', component: {} }],
+    })
+    const tools = mount(NavBar, { global: { plugins: [i18n, pinia, router] } }).findAll('.tool')
+    expect(tools.map((it) => it.text())).toEqual(['搜索', '名册', '会议', '党费', '统计'])
+  })
+})
+
 describe('a post that makes nobody an officer', () => {
   it.each([
-    ['operations', ['/summon']],
-    ['finance', ['/org/dues', '/org/funds']],
+    ['operations', ['/org/meetings', '/org/meetings']],
+    ['finance', ['/org/dues', '/org/dues', '/org/funds']],
     ['publicist', ['/org/lessons', '/org/study']],
   ])('offers %s its own pages and no others', (role, own) => {
     const pinia = createPinia()

@@ -1,8 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { LIMITS, type Brief, type Minutes } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import PickMessages from './PickMessages.vue'
 import ServedDuties from './ServedDuties.vue'
@@ -34,6 +37,11 @@ async function save(reason: string) {
   )
   emit('saved')
 }
+
+// Who took them up from the desk came to sign: they are not asked again, and return there.
+const [route, router] = [useRoute(), useRouter()]
+const atOnce = computed(() => !signed.value && 'sign' in route.query)
+const { busy, refusal, submit } = useSubmit(() => save('').then(() => router.replace('/org')))
 </script>
 
 <template>
@@ -55,7 +63,15 @@ async function save(reason: string) {
       </div>
       <ServedDuties v-model:duties="duties" v-model:kind="kind" :brief="brief" :signed="signed" />
       <PickMessages v-if="brief.type === 'flash'" v-model="messages" :gathering="brief.id" />
-      <button type="button" class="button primary wide" data-testid="minutes-sign" @click="asking = true">
+      <p v-if="atOnce" class="small quiet">{{ t('minutes.edit.signAsk') }}</p>
+      <RefusalNote :refusal="refusal" />
+      <button
+        type="button"
+        class="button primary wide"
+        :aria-busy="busy"
+        data-testid="minutes-sign"
+        @click="atOnce ? submit() : (asking = true)"
+      >
         {{ t(signed ? 'minutes.edit.amendSubmit' : 'minutes.edit.sign') }}
       </button>
     </template>

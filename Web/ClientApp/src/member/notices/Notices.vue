@@ -50,6 +50,7 @@ const links: typeof paths = {
   unseen: () => '/me/life',
   markAnswered: (it) => `/minutes/${placeOf(it)}`,
   hidden: (it) => talkPath(placeOf(it)),
+  naming: (it) => `/bulletins/${it.id}`,
   approved: () => '/me/rights',
   notApproved: () => '/me/rights',
   count: (it) => `/votes/${it.id}`,
@@ -84,6 +85,7 @@ useLiveRead(
   [
     'me',
     'moderation',
+    'bulletin',
     'plan',
     'answered',
     'lesson',

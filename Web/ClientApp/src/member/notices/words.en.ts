@@ -100,6 +100,7 @@ const words: typeof zh = {
   answer: '{name} replied to you in “{title}”',
   bestLesson: 'Your lesson “{title}” is the lesson of the month',
   lessonWithdrawn: 'Your lesson “{title}” was withdrawn',
+  naming: '“{title}” mentions you. May it use your name?',
   suggestion: '{name} sent you a suggestion',
   suggestionAnswered: '{name} answered a suggestion that you made or follow',
   disputeAnswered: '{name} answered your dispute about your study record: {why}',

@@ -88,6 +88,7 @@ export default {
   answer: '{name}在“{title}”回复了你',
   bestLesson: '你的“{title}”被评为精品党课',
   lessonWithdrawn: '你的微党课“{title}”已被撤回',
+  naming: '《{title}》提到了你，是否同意署名',
   suggestion: '{name}向你提了一条建议',
   suggestionAnswered: '{name}答复了你提出或关注的建议',
   disputeAnswered: '{name}答复了你对学习记录的异议：{why}',

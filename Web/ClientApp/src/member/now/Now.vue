@@ -137,7 +137,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
       <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" @vue:mounted="studyShown = true" />
     </div>
     <div v-if="view && studyShown" class="stack side">
-      <StudyNews :items="study.news" />
+      <StudyNews :items="study.news" :bulletins="study.week?.bulletins" />
       <TodayChat />
       <ul class="list">
         <ConcernRow

@@ -94,7 +94,7 @@ const span = computed(() =>
       </ul>
     </div>
     <div class="stack side">
-      <NewsList v-if="week" :items="news" />
+      <NewsList v-if="week" :items="news" :bulletins="week.bulletins" />
       <nav class="stack" :aria-label="t('act.more')">
         <RouterLink
           v-if="week"

@@ -21,7 +21,12 @@ watch(() => desk.matters, list.load)
     :empty="$t('elections.noApprovals')"
   >
     <ul class="card" data-testid="approvals">
-      <Matter v-for="(it, n) in items" :key="n" :matter="{ ...it, count: 1, late: 0 }" :first="n === 0" />
+      <Matter
+        v-for="(it, n) in items"
+        :key="n"
+        :matter="{ ...it, node: '', count: 1, late: 0 }"
+        :first="n === 0"
+      />
     </ul>
   </ListPage>
 </template>

@@ -4,12 +4,17 @@ import Seats from '@/shared/components/Seats.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNowStore } from '@/shared/stores/now'
 
-/** The gathering that the officer leads now, or next. */
+/** The gathering that the officer leads now, or else the next one. */
+defineProps<{
+  /** Says so if there is none. */
+  always?: boolean
+}>()
 const { t, term, dayClock } = useFormat()
 const now = useNowStore()
-const next = computed(() =>
-  [...(now.view?.live ?? []), ...(now.view?.planned ?? [])].find((it) => it.mine?.officer),
-)
+const next = computed(() => {
+  const all = [...(now.view?.live ?? []), ...(now.view?.planned ?? [])]
+  return all.find((it) => it.mine?.officer) ?? all[0]
+})
 onMounted(() => now.view || now.load())
 </script>
 
@@ -30,7 +35,10 @@ onMounted(() => now.view || now.load())
         <h3>{{ next.topic }}</h3>
         <p class="small quiet">{{ term('type', next.type) }} · {{ next.nodeName }}</p>
       </div>
-      <RouterLink class="button wide" :to="`/console/${next.id}`">{{ t('org.console') }}</RouterLink>
+      <RouterLink v-if="next.mine?.officer" class="button wide" :to="`/console/${next.id}`">{{
+        t('org.console')
+      }}</RouterLink>
     </div>
   </section>
+  <p v-else-if="always && now.view" class="card quiet">{{ t('org.nonePlanned') }}</p>
 </template>

@@ -36,7 +36,7 @@ const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   funds: (id) => `/org/funds?node=${id}&tab=entries`,
   flags: (id) => (isStudy(id) ? talkPath(id) : `/console/${id}?tab=order`),
   lesson: talkPath,
-  minutes: (id) => `/minutes/${id}`,
+  minutes: (id) => `/minutes/${id}?sign`,
   proposal: (id) => `/meeting/${id}`,
   platform: (id) => `/org/study/${id}`,
   study: (id) => `/org/study/${id}`,
@@ -50,3 +50,13 @@ export const pathOf = ({ kind, count, id, to }: MatterView): string =>
 
 /** The hub reads at most a page of each kind. */
 export const atLeast = (count: number): string => (count > 99 ? '99+' : `${count}`)
+
+/** The rest is behind 更多. */
+export const LINES_MOST = 7
+
+/** Lines by the node of their post. The post with the most urgent line comes first. */
+export function byPost(lines: MatterView[]): Map<string, MatterView[]> {
+  const posts = new Map<string, MatterView[]>()
+  for (const line of lines) posts.set(line.node, [...(posts.get(line.node) ?? []), line])
+  return posts
+}

@@ -1,69 +1,25 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import type { Definition, Ratio } from './api'
-import Sheet from '@/shared/components/Sheet.vue'
+import type { Ratio } from './api'
 import { useFormat } from '@/shared/format/useFormat'
-import { percent } from './useStats'
+import Figure from '@/shared/pages/Figure.vue'
+import { partsOf } from '@/officer/records/facts'
+import { periodOf } from '@/officer/records/periods'
 
-/** No percentage without both its figures, and what they count one tap away. */
-const props = defineProps<{ ratios: Ratio[]; definitions: Definition[]; asOf: number }>()
-const { t, say, count, dayClock } = useFormat()
-const shown = ref<Definition>()
-const of = (id: string) => props.definitions.find((it) => it.id === id)
-const name = (id: string) => {
-  const found = of(id)
-  return found ? say(found) : id
-}
+/** The figures of today's rosters, and the way to those of a period. */
+defineProps<{ node: string; ratios: Ratio[]; asOf: number }>()
+const { t } = useFormat()
 </script>
 
 <template>
   <section class="card stack">
     <h2>{{ t('stats.ratios') }}</h2>
     <ul class="list">
-      <li v-for="it in ratios" :key="it.definition" class="ratio" :data-testid="`ratio-${it.definition}`">
-        <button type="button" class="link name" @click="shown = of(it.definition)">
-          {{ name(it.definition) }}
-        </button>
-        <span class="figure big">{{ percent(it.tenths) }}</span>
-        <span class="quiet small">{{
-          t('stats.fraction', { numerator: count(it.numerator), denominator: count(it.denominator) })
-        }}</span>
+      <li v-for="it in ratios" :key="it.definition">
+        <Figure :ratio="it" :as-of="asOf" :to="partsOf(node, periodOf('quarter'), it.definition)" />
       </li>
     </ul>
-    <Sheet v-if="shown" :title="say(shown)" @close="shown = undefined">
-      <dl class="stack" data-testid="definition">
-        <div>
-          <dt class="small quiet">{{ t('stats.numerator') }}</dt>
-          <dd>{{ say({ zh: shown.numeratorZh, en: shown.numeratorEn }) }}</dd>
-        </div>
-        <div>
-          <dt class="small quiet">{{ t('stats.denominator') }}</dt>
-          <dd>{{ say({ zh: shown.denominatorZh, en: shown.denominatorEn }) }}</dd>
-        </div>
-      </dl>
-      <p class="small quiet">{{ t('stats.asOf', { at: dayClock(asOf) }) }}</p>
-      <button type="button" class="button wide" data-testid="definition-close" @click="shown = undefined">
-        {{ t('act.dismiss') }}
-      </button>
-    </Sheet>
+    <RouterLink class="button" :to="`/org/figures?node=${node}`" data-testid="stats-figures">{{
+      t('stats.ofPeriods')
+    }}</RouterLink>
   </section>
 </template>
-
-<style scoped>
-.ratio {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto;
-  gap: 0 12px;
-  align-items: baseline;
-}
-.name {
-  text-align: left;
-  padding: 0;
-}
-.big {
-  font-size: 1.1875rem;
-}
-.ratio .small {
-  grid-column: 1 / -1;
-}
-</style>

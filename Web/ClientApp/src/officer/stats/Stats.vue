@@ -122,7 +122,7 @@ const tiles = computed(() => {
         </div>
         <div class="stack">
           <Replies v-if="answers" :key="counts.node" :node="counts.node" />
-          <Ratios :ratios="ratios" :definitions="definitions" :as-of="counts.asOf" />
+          <Ratios :node="counts.node" :ratios="ratios" :as-of="counts.asOf" />
           <TargetsCard v-if="targets" :targets="targets" :definitions="definitions" @changed="load()" />
           <UnitsCard v-if="units" :units="units" :name="counts.name" @changed="load()" />
           <CoverageCard v-if="coverage" :coverage="coverage" :node="counts.node" />

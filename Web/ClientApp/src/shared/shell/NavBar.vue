@@ -25,15 +25,14 @@ const tabs = computed(() => {
 })
 /** Only the side bar has room for these. */
 const tools = computed(() => {
-  const { isOfficer, me } = session
+  const { isOfficer, opens } = session
   return (
     [
       { key: 'search', to: '/search', icon: 'search', shown: true },
       { key: 'members', to: '/org/members', icon: 'list', shown: isOfficer },
-      { key: 'transfers', to: '/org/transfers', icon: 'move', shown: isOfficer },
+      { key: 'meetings', to: '/org/meetings', icon: 'now', shown: opens(['operations']) },
+      { key: 'dues', to: '/org/dues', icon: 'card', shown: opens(['finance']) },
       { key: 'stats', to: '/stats', icon: 'bars', shown: isOfficer },
-      { key: 'summon', to: '/summon', icon: 'now', shown: session.opens(['operations']) },
-      { key: 'operate', to: '/operate', icon: 'pulse', shown: me?.operator },
     ] as const
   ).filter((it) => it.shown)
 })

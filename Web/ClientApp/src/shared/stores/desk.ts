@@ -27,14 +27,17 @@ const KINDS = [
   'transfer',
 ]
 
+const GATHER_MS = 500
+
 /** What waits for an officer: read once a connection, and again when the hub says that something of it has changed. */
 export const useDesk = defineStore('desk', () => {
   const live = useLive()
   const session = useSession()
   const questions = useConsultations()
   const matters = shallowRef<MatterView[]>()
+  const putOff = shallowRef<MatterView[]>([])
   const refusal = ref<Refusal>()
-  const late = computed(() => matters.value?.reduce((sum, it) => sum + it.late, 0) ?? 0)
+  const late = computed(() => matters.value?.filter((it) => it.late).length ?? 0)
 
   let asked = 0
   async function load(): Promise<void> {
@@ -42,14 +45,19 @@ export const useDesk = defineStore('desk', () => {
     const turn = ++asked
     try {
       const read = await get('/api/desk')
-      if (turn === asked) [matters.value, refusal.value] = [read.matters, undefined]
+      if (turn === asked)
+        [matters.value, putOff.value, refusal.value] = [read.matters, read.putOff, undefined]
     } catch (error) {
       if (turn === asked) refusal.value = refusalOf(error)
     }
   }
   live.connection.onUp(() => void load())
-  live.connection.on('notice', (notice) => KINDS.includes(notice.kind) && void load())
+  // When many branches change at once, their notices make one reading.
+  let soon: unknown
+  live.connection.on('notice', ({ kind }) => {
+    if (KINDS.includes(kind)) soon ||= setTimeout(() => (soon = void load()), GATHER_MS)
+  })
   watch([() => session.governs, () => questions.waiting], load)
 
-  return { matters, refusal, late, load }
+  return { matters, putOff, refusal, late, load }
 })

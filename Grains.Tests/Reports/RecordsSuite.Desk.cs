@@ -1,0 +1,70 @@
+using Grains.Desks;
+using Grains.Gateways;
+using Grains.Organisation;
+using Grains.Rules;
+using Grains.Tests.Gateways;
+using Grains.Tests.Relations;
+
+namespace Grains.Tests.Reports;
+
+public abstract partial class RecordsSuite
+{
+    [Fact]
+    public async Task A_line_is_put_off_for_up_to_seven_days_and_never_past_its_deadline()
+    {
+        var deadline = Today.AddDays(10);
+        await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] });
+        Assert.Equal(Rulebook.PutOffDays, await PutOffAsync(8));
+        Assert.Null(await PutOffAsync(7));
+        GoTo(Today.AddDays(6));
+        Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
+        Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        GoTo(Today.AddDays(2));
+        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+
+        Assert.Null(await PutOffAsync(7));
+        Assert.Equal(Calendar.At(deadline.AddDays(1), TimeOnly.MinValue), Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until);
+        GoTo(deadline.AddDays(1));
+        Assert.Equal(Rulebook.PutOffLate, await PutOffAsync(1));
+        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+    }
+
+    [Fact]
+    public async Task A_new_matter_shows_although_its_kind_was_put_off_and_a_line_can_be_brought_back()
+    {
+        await IssueAsync(Monthly with { Questions = [Room] });
+        Assert.Null(await PutOffAsync(3));
+        await IssueAsync(Monthly with { Title = "阵地情况", Questions = [Room] });
+        Assert.Equal("阵地情况", Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Title);
+        Assert.Null(await PutOffAsync(0));
+        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+    }
+
+    [Fact]
+    public async Task A_line_is_late_only_for_who_has_to_act_and_stands_under_the_post_that_it_belongs_to()
+    {
+        var second = await _people.Scene.NodeAsync(_people.Root, "第二支部");
+        await _people.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new(_secretary.Member, Role.Secretary, second.Id)] });
+        await IssueAsync(Monthly with { Deadline = Today, Questions = [Room] });
+        GoTo(Today.AddDays(1));
+        var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), MatterKind.Form);
+        Assert.Equal(new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(), lines.Select(static it => (it.Node, it.Count, it.Late)).Order());
+        var beside = Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        Assert.Equal((true, 0), (beside.Theirs, beside.Late));
+    }
+
+    [Fact]
+    public async Task A_new_line_is_told_to_the_branchs_officers_and_one_level_up()
+    {
+        Node[] told = [await Node.UpAsync(hub.Grains, _secretary.Member), await Node.UpAsync(hub.Grains, _people.Above.Member)];
+        Array.ForEach(told, static it => it.HearsDesk = true);
+        await EnterAsync("分拣提速");
+        foreach (var node in told)
+        {
+            Assert.Equal(new Notice("desk", _people.Branch.Id), (await node.NextAsync()).Notice);
+            await node.DownAsync();
+        }
+    }
+
+    private Task<Refusal?> PutOffAsync(int days) => Get<DeskService>().PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
+}

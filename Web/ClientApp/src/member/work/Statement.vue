@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { JobFamily, WorkStatement } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** What the member says of their own work. Others see it only as part of a count. */
+const props = defineProps<{ stated: WorkStatement }>()
+const FAMILIES: JobFamily[] = [
+  'technology',
+  'product',
+  'operations',
+  'sales',
+  'production',
+  'support',
+  'management',
+  'other',
+]
+const YEARS = Array.from({ length: 45 }, (_, back) => new Date().getFullYear() - back)
+const { t } = useFormat()
+const form = reactive({ ...props.stated })
+const saved = ref(false)
+const { busy, refusal, submit } = useSubmit(() => post('/api/me/work', form).then(() => (saved.value = true)))
+</script>
+
+<template>
+  <form class="card stack" @submit.prevent="submit" @input="saved = false">
+    <h2>{{ t('work.job') }}</h2>
+    <p class="small quiet">{{ t('work.jobLine') }}</p>
+    <label class="field">
+      <span>{{ t('work.family') }}</span>
+      <select v-model="form.family" class="input" data-testid="work-family">
+        <option :value="undefined">{{ t('work.unsaid') }}</option>
+        <option v-for="it in FAMILIES" :key="it" :value="it">{{ t(`work.families.${it}`) }}</option>
+      </select>
+    </label>
+    <label class="field">
+      <span>{{ t('work.keySince') }}</span>
+      <select v-model="form.keySince" class="input">
+        <option :value="undefined">{{ t('work.notKey') }}</option>
+        <option v-for="it in YEARS" :key="it" :value="it">{{ it }}</option>
+      </select>
+    </label>
+    <div v-if="form.keySince" class="choices">
+      <label class="choice"
+        ><input v-model="form.keyBeforeJoining" type="checkbox" /><span>{{
+          t('work.beforeJoining')
+        }}</span></label
+      >
+    </div>
+    <RefusalNote :refusal="refusal" />
+    <div class="row">
+      <button class="button" :aria-busy="busy" data-testid="work-save">{{ t('act.save') }}</button>
+      <span v-if="saved" class="small quiet" role="status">{{ t('work.saved') }}</span>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,90 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get, post } from '@/shared/api/http'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNotice } from '@/shared/live/useNotice'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { pageOf } from '@/shared/pages/offsets'
+import { useList } from '@/shared/pages/useList'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
+import BulletinRows from './BulletinRows.vue'
+import ResultRow from './ResultRow.vue'
+import ResultSheet from './ResultSheet.vue'
+import Statement from './Statement.vue'
+
+/** The member's results, what they state of their work, and the bulletins of their organisations. */
+const { t } = useFormat()
+const session = useSession()
+const list = useList(async (_, from) =>
+  pageOf(await get('/api/results', { offset: Number(from ?? 0) }), from),
+)
+const { data: stated } = useLoaded(() => get('/api/me/work'))
+const { data: namings, load } = useLoaded(() => get('/api/me/namings'))
+const published = useList(async (_, from) =>
+  pageOf(await get('/api/bulletins', { offset: Number(from ?? 0) }), from),
+)
+useNotice(['result'], list.load)
+useNotice(['bulletin'], load)
+const [entering, leaving] = [ref(false), ref('')]
+const leave = () => post('/api/results/{id}/leave', {}, { id: leaving.value }).then(list.load)
+</script>
+
+<template>
+  <ListPage
+    :title="t('work.title')"
+    :lead="t('work.lead')"
+    :list="list"
+    :empty="t('work.none')"
+    :more="t('act.more')"
+  >
+    <template #filters>
+      <button type="button" class="button primary" data-testid="result-new" @click="entering = true">
+        {{ t('work.enter') }}
+      </button>
+    </template>
+    <template #default="{ items }">
+      <ul class="card list">
+        <ResultRow v-for="it in items" :key="it.id" :result="it">
+          <button
+            v-if="it.people.some((one) => one.member === session.me?.member)"
+            type="button"
+            class="button slim"
+            @click="leaving = it.id"
+          >
+            {{ t('work.wrong') }}
+          </button>
+        </ResultRow>
+      </ul>
+    </template>
+    <template #below>
+      <Statement v-if="stated" :stated="stated" />
+      <section v-if="namings?.length" class="card stack">
+        <h2>{{ t('work.named') }}</h2>
+        <ul class="list">
+          <li v-for="it in namings" :key="it.id">
+            <RouterLink class="link" :to="`/bulletins/${it.id}`">{{ it.title }}</RouterLink>
+            <p class="small quiet">{{ t(`work.names.${it.agreed ?? 'asked'}`) }}</p>
+          </li>
+        </ul>
+      </section>
+      <section v-if="published.items.value?.length" class="card stack">
+        <h2>{{ t('work.bulletins') }}</h2>
+        <BulletinRows :items="published.items.value" />
+        <button v-if="published.next.value" type="button" class="button" @click="published.more">
+          {{ t('act.more') }}
+        </button>
+      </section>
+      <ResultSheet v-if="entering" @close="entering = false" @entered="list.load" />
+      <ConfirmSheet
+        v-if="leaving"
+        :title="t('work.wrong')"
+        :text="t('work.wrongLine')"
+        :confirm="t('work.leave')"
+        :run="leave"
+        @close="leaving = ''"
+      />
+    </template>
+  </ListPage>
+</template>

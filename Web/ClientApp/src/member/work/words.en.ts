@@ -1,0 +1,47 @@
+import type zh from './words.zh'
+
+const words: typeof zh = {
+  title: 'Job, results and bulletins',
+  lead: 'Once the secretary confirms a result, it goes into the branch’s ledger. Results earn no points.',
+  none: 'You have not entered a result yet.',
+  enter: 'Enter a result',
+  send: 'Submit',
+  what: 'Title',
+  day: 'Date',
+  people: 'Who took part',
+  search: 'Type a name',
+  link: 'Link (optional)',
+  open: 'Open the link',
+  states: {
+    waiting: 'To be confirmed by {day}',
+    confirmed: 'Confirmed by {name}',
+    returned: 'Returned by {name}',
+  },
+  wrong: 'This is wrong',
+  wrongLine:
+    'If you had no part in this result, you can take your name off it. If something else is wrong, ask the secretary to return it, and enter it again.',
+  leave: 'Take my name off',
+  job: 'My job',
+  jobLine: 'This is voluntary, and you can change it at any time. Others see only totals.',
+  family: 'Job family',
+  unsaid: 'Not stated',
+  families: {
+    technology: 'Technology',
+    product: 'Product and design',
+    operations: 'Operations and marketing',
+    sales: 'Sales and service',
+    production: 'Production and delivery',
+    support: 'Support functions',
+    management: 'Management',
+    other: 'Other',
+  },
+  keySince: 'Key staff since',
+  notKey: 'No, or not stated',
+  beforeJoining: 'Already when I joined the Party',
+  saved: 'Saved',
+  bulletins: 'Bulletins',
+  named: 'Bulletins that mention me',
+  names: { asked: 'No answer yet, so not named', true: 'Agreed to be named', false: 'Not named' },
+  draft: 'Draft',
+}
+export default words

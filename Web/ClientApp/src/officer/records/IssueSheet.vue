@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { useRouter } from 'vue-router'
+import { post } from '@/shared/api/http'
+import type { QuestionKind } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useDefinitions } from '@/shared/pages/useDefinitions'
+import PeriodField from './PeriodField.vue'
+import { firstDay, periodOf, today } from './periods'
+
+/** A new form. It begins as the month's report, which needs no question. */
+const props = defineProps<{ node: string }>()
+const emit = defineEmits<{ close: [] }>()
+const QUESTIONS_MOST = 5
+const { t, say } = useFormat()
+const router = useRouter()
+const { definitions } = useDefinitions()
+const form = reactive({
+  title: t('records.forms.monthly'),
+  basis: '',
+  purpose: '',
+  period: periodOf('month'),
+  deadline: firstDay('month', 1).replace(/01$/, '05'),
+  figures: ['duties', 'attendance', 'duesSettled'],
+  questions: [] as { text: string; kind: QuestionKind }[],
+  repeats: true,
+})
+async function issue(requestId: string) {
+  const questions = form.questions.filter((it) => it.text.trim())
+  const { id } = await post('/api/nodes/{id}/forms', { requestId, ...form, questions }, { id: props.node })
+  await router.push(`/org/forms/${id}`)
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('records.forms.issue')"
+    :confirm="t('records.forms.issueNow')"
+    testid="form-issue"
+    :run="issue"
+    @close="emit('close')"
+  >
+    <label v-for="it in ['title', 'basis', 'purpose'] as const" :key="it" class="field">
+      <span>{{ t(`records.forms.${it}`) }}</span>
+      <input v-model="form[it]" class="input" required :data-testid="`form-${it}`" />
+      <TooLong :text="form[it]" :most="500" />
+    </label>
+    <PeriodField v-model="form.period" />
+    <label class="field">
+      <span>{{ t('records.forms.deadline') }}</span>
+      <input v-model="form.deadline" type="date" class="input" required :min="today()" />
+    </label>
+    <div class="choices">
+      <label class="choice"
+        ><input v-model="form.repeats" type="checkbox" /><span>{{ t('records.forms.repeats') }}</span></label
+      >
+    </div>
+    <h3>{{ t('records.forms.figures') }}</h3>
+    <div class="choices" role="group" :aria-label="t('records.forms.figures')">
+      <label v-for="it in definitions" :key="it.id" class="choice">
+        <input v-model="form.figures" type="checkbox" :value="it.id" /><span>{{ say(it) }}</span>
+      </label>
+    </div>
+    <h3>{{ t('records.forms.questions') }}</h3>
+    <p class="small quiet">{{ t('records.forms.questionsLine') }}</p>
+    <div v-for="(it, at) in form.questions" :key="at" class="field">
+      <input
+        v-model="it.text"
+        class="input"
+        :aria-label="t('records.forms.question', { n: at + 1 })"
+        data-testid="form-question"
+      />
+      <select v-model="it.kind" class="input" :aria-label="t('records.forms.answerKind')">
+        <option v-for="kind in ['yesNo', 'number', 'text']" :key="kind" :value="kind">
+          {{ t(`records.forms.kinds.${kind}`) }}
+        </option>
+      </select>
+    </div>
+    <button
+      v-if="form.questions.length < QUESTIONS_MOST"
+      type="button"
+      class="button"
+      data-testid="form-ask"
+      @click="form.questions.push({ text: '', kind: 'yesNo' })"
+    >
+      {{ t('records.forms.ask') }}
+    </button>
+  </FormSheet>
+</template>
