@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Bench.Connections;
+using Bench.Desks;
 using Bench.Dues;
 using Bench.Duties;
 using Bench.Fanout;
@@ -25,7 +26,7 @@ using Spectre.Console;
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 return await new RootCommand("bench: load for the hub")
 {
-    BallotsCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
+    BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
