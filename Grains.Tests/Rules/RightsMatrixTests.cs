@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text;
+using Grains.Assessments;
 using Grains.Branches;
 using Grains.Bulletins;
 using Grains.Cards;
@@ -31,10 +32,12 @@ using Grains.Posts;
 using Grains.Reports;
 using Grains.Results;
 using Grains.Rules;
+using Grains.SecretaryFiles;
 using Grains.Settings;
 using Grains.Study;
 using Grains.Study.Platforms;
 using Grains.Suggestions;
+using Grains.Tasks;
 using Grains.Training;
 using Grains.Transfers;
 using Grains.VirtualBranches;
@@ -240,6 +243,16 @@ public sealed class RightsMatrixTests
         .. Of("the desk that has the case", typeof(AddressLetter)),
         .. Of("the target's committee; a receipt, the desk that has the case", typeof(TakeLetter)),
         .. Of("an operator with the duty System", typeof(SaveSettings), typeof(UndoSettings)),
+        .. Of("the root's secretary; on the sector line, Personnel of the office", typeof(SetScheme)),
+        .. Of("Superior, or Personnel of the sector office that names it; never with a post there", typeof(JudgeCriterion)),
+        .. Of("Personnel", typeof(ConfirmAssessments), typeof(OpenTaskBook)),
+        .. Of("Superior", typeof(DeclineAudit), typeof(AnnounceAudit), typeof(ReplaceAuditor)),
+        .. Of("the auditor; to cancel, Superior", typeof(EndAudit), typeof(RaiseFinding)),
+        .. Of("its committee, the auditor or Superior, each for their own steps", typeof(StepFinding)),
+        .. Of("the issuer; to hand in an account, the owner", typeof(AddMeasures), typeof(StepMeasure)),
+        .. Of("one's own, or Superior of the post", typeof(ProposeGoal), typeof(StepGoal)),
+        .. Of("one's own", typeof(WriteDebrief), typeof(ObjectToFile)),
+        .. Of("Superior of the post, who did not enter the figure", typeof(AnswerObjection)),
         .. Of("Superior", typeof(AwardUnit), typeof(ReviewUnit), typeof(RevokeUnit)),
         .. Of("the root's secretary", typeof(SetMessagePolicy)),
         .. Of("Moderate of the organisation in charge", "IChatGrain.Judge"),

@@ -103,6 +103,7 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("request.not-found", (await AwardAsync(Award(), await StrangerAsync()))?.Rule);
         Assert.Equal("demonstration.title", (await AwardAsync(Award() with { Title = "" }))?.Rule);
         Assert.Equal("demonstration.period", (await AwardAsync(Award() with { Until = Today.AddYears(4) }))?.Rule);
+        await Merit.ConfirmAsync(hub.Database, _people.Branch.Id, _people.Above.Member);
         var award = Award();
         Assert.Null(await AwardAsync(award));
         Assert.Null(await AwardAsync(award));
@@ -156,7 +157,7 @@ public abstract class CoverageSuite(GrainsOverStorage hub) : IAsyncLifetime
     private SetTarget Target(int goal = 900, int days = 30) =>
         new(People.Request(), Town.NewId("o-"), "registered", goal, Today.AddDays(days), "年度计划");
 
-    private AwardUnit Award() => new(People.Request(), Town.NewId("x-"), "党建示范配送站", "评选结果", Today.AddYears(1));
+    private AwardUnit Award() => new(People.Request(), Town.NewId("x-"), "党建示范配送站", "评选结果", Today.AddYears(1), "浙示 3 号");
 
     private Task<Refusal?> SetAsync(SetTarget target, Actor? by = null) => Coverage.Set(by ?? _people.Officer, _people.Branch.Id, target);
 

@@ -1,35 +1,35 @@
--- The criteria in force from a half-year on. `owner` is empty for the territorial line, else the office on the sector line.
+-- The criteria in force from a half-year on. `sector` is empty for the territorial line, else the office on the sector line.
 create table assessment_scheme (
-    owner ctext not null,
+    sector ctext not null,
     version bigint not null,
     since ctext not null,
     body ctext not null,
     source ctext not null,
     set_by ctext not null,
     at bigint not null,
-    primary key (owner, version)
+    primary key (sector, version)
 );
 
 -- The organisations that a version of a sector office's criteria names.
 create table assessment_named (
     node ctext not null,
-    owner ctext not null,
+    sector ctext not null,
     version bigint not null,
-    primary key (node, owner, version)
+    primary key (node, sector, version)
 );
-create index assessment_named_owner on assessment_named (owner, version);
+create index assessment_named_sector on assessment_named (sector, version);
 
 create table assessment_judgement (
     node ctext not null,
     period ctext not null,
-    owner ctext not null,
+    sector ctext not null,
     criterion ctext not null,
     version bigint not null,
     score bigint not null,
     fact ctext not null,
     judged_by ctext not null,
     at bigint not null,
-    primary key (node, period, owner, criterion)
+    primary key (node, period, sector, criterion)
 );
 
 -- A confirmed half-year, frozen with its figures. `tenths` is null where nothing could be measured.
@@ -52,7 +52,7 @@ create table star (
     stars bigint not null,
     period ctext not null,
     finding ctext,
-    decided_by ctext not null,
+    set_by ctext not null,
     at bigint not null,
     primary key (node, version)
 );
@@ -113,10 +113,11 @@ create table finding_step (
 create table flag_time (
     gathering ctext not null,
     seq bigint not null,
+    nth bigint not null,
     at bigint not null,
     node ctext not null,
     decided_at bigint,
-    primary key (gathering, seq, at)
+    primary key (gathering, seq, nth)
 );
 create index flag_time_node on flag_time (node, at);
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Assessments;
 using Grains.Clock;
 using Grains.Gatherings;
 using Grains.Organisation;
@@ -22,7 +23,8 @@ public sealed record DropTarget(string? RequestId, string? Id, string? Why);
 /// <summary>Makes the node a demonstration unit. By an officer above it.</summary>
 /// <param name="Title">What it is an example of.</param>
 /// <param name="Reason">On what it was awarded: criteria and evidence.</param>
-public sealed record AwardUnit(string? RequestId, string? Id, string? Title, string? Reason, [property: JsonRequired] DateOnly Until);
+/// <param name="Programme">The number of the approved programme. Needed where the title comes from outside the node's own enterprise.</param>
+public sealed record AwardUnit(string? RequestId, string? Id, string? Title, string? Reason, [property: JsonRequired] DateOnly Until, [Optional] string? Programme);
 
 /// <summary>Reviews a demonstration unit: it is kept until another day. By an officer above it.</summary>
 public sealed record ReviewUnit(string? RequestId, string? Id, string? Review, [property: JsonRequired] DateOnly Until);
@@ -37,7 +39,7 @@ public sealed record CoverageTargets(string Node, long AsOf, bool MaySet, string
 /// <param name="Until">When it ends by itself, unless it is reviewed before.</param>
 [method: ExplicitConstructor]
 public sealed record Demonstration(
-    string Id, string Node, string NodeName, string Title, string Reason, long Since, long Until, long? ReviewedAt, string? Review);
+    string Id, string Node, string NodeName, string Title, string Reason, long Since, long Until, long? ReviewedAt, string? Review, string Programme);
 
 /// <summary>Demonstration units of a subtree: the latest with name, all of them counted. <c>mayAward</c>: the reader may make this node one.</summary>
 public sealed record DemonstrationList(
@@ -53,7 +55,7 @@ public sealed record DemonstrationCount(string Id, long Count);
 /// </summary>
 public sealed class CoverageService(
     CommandRunner commands, HubDatabase database, IOrganisationStore organisation, StatisticsService statistics, IGrainFactory grains,
-    HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+    DemonstrationRules demonstrations, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
 {
     private const int GoalMost = 1_000;
     private const int TitleCodePoints = 60;
@@ -111,9 +113,9 @@ public sealed class CoverageService(
         });
 
     public Task<Refusal?> Award(Actor by, string node, AwardUnit asked) =>
-        Run(by, node, asked.RequestId, asked.Id, nameof(AwardUnit), DemonstrationActions.Award, async (_, now) =>
+        Run(by, node, asked.RequestId, asked.Id, nameof(AwardUnit), DemonstrationActions.Award, async (place, now) =>
         {
-            var (title, reason) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Reason));
+            var (title, reason, programme) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Reason), PlainText.Clean(asked.Programme));
             var taken = await database.First<string>($"""
                 select id from demonstration where id = {asked.Id} or (node = {node} and ended_at is null and until > {now})
                 order by case when id = {asked.Id} then 0 else 1 end limit 1
@@ -121,16 +123,17 @@ public sealed class CoverageService(
             var refusal = taken == asked.Id ? Rulebook.Conflict
                 : PlainText.CodePoints(title) is 0 or > TitleCodePoints ? Rulebook.DemonstrationTitle
                 : PlainText.CodePoints(reason) is 0 or > TextCodePoints ? Rulebook.CoverageText
-                : AskUntil(asked.Until, now) ?? (taken is not null ? Rulebook.DemonstrationHeld : null);
+                : AskUntil(asked.Until, now) ?? (taken is not null ? Rulebook.DemonstrationHeld : null)
+                    ?? await demonstrations.AskMerit(node) ?? await demonstrations.AskProgramme(by, place, programme);
             return refusal is not null ? refusal : new Changes()
                 // An award whose time is over makes room for the next.
                 .May($"update demonstration set ended_at = until, version = version + 1 where node = {node} and ended_at is null and until <= {now}")
-                .Must(Awarded(asked.Id!, node, title, reason, now, Midnight(asked.Until.AddDays(1)), by.Member));
+                .Must(Awarded(asked.Id!, node, title, reason, now, Midnight(asked.Until.AddDays(1)), by.Member, programme));
         });
 
     public Task<Refusal?> Review(Actor by, string node, ReviewUnit asked) =>
         Run(by, node, asked.RequestId, asked.Id, nameof(ReviewUnit), DemonstrationActions.Review, async (_, now) =>
-            (await AskRunning(node, asked.Id, asked.Review, now) ?? AskUntil(asked.Until, now)) is { } refusal ? refusal : new Changes().Must($"""
+            (await AskRunning(node, asked.Id, asked.Review, now) ?? AskUntil(asked.Until, now) ?? await demonstrations.AskMerit(node)) is { } refusal ? refusal : new Changes().Must($"""
                 update demonstration set until = {Midnight(asked.Until.AddDays(1))}, reviewed_by = {by.Member}, reviewed_at = {now},
                     review = {PlainText.Clean(asked.Review)}, version = version + 1
                 where id = {asked.Id} and ended_at is null and until > {now}
@@ -218,7 +221,7 @@ public sealed class CoverageService(
         Sql running = $"n.dissolved_at is null and d.ended_at is null and d.until > {now}";
         Sql below = $"from demonstration d join node n on n.id = d.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)} and {running}";
         var units = await database.Query<Demonstration>($"""
-            select d.id, d.node, n.name as node_name, d.title, d.reason, d.since, d.until, d.reviewed_at, d.review
+            select d.id, d.node, n.name as node_name, d.title, d.reason, d.since, d.until, d.reviewed_at, d.review, d.programme
             {below} order by d.since desc, d.id limit {Paging.Most}
             """, cancellation);
         var children = await database.Query<DemonstrationCount>($"""
@@ -247,9 +250,9 @@ public sealed class CoverageService(
         on conflict (target, day) do update set at = excluded.at, numerator = excluded.numerator, denominator = excluded.denominator
         """;
 
-    public static Sql Awarded(string id, string node, string title, string reason, DateTimeOffset since, DateTimeOffset until, string by) => $"""
-        insert into demonstration (id, node, title, reason, since, until, version, awarded_by)
-        values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {by})
+    public static Sql Awarded(string id, string node, string title, string reason, DateTimeOffset since, DateTimeOffset until, string by, string programme = "") => $"""
+        insert into demonstration (id, node, title, reason, since, until, version, awarded_by, programme)
+        values ({id}, {node}, {title}, {reason}, {since}, {until}, 1, {by}, {programme})
         """;
 
     private static Sql Columns => $"""

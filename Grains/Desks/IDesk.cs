@@ -9,6 +9,10 @@ public enum MatterKind
     Admission, Exclusion,
     /// <summary>A duty with nothing planned, one that was missed, a member who was not seen, and one who missed the last gathering.</summary>
     Duty, DutyMissed, Unseen, Absent,
+    /// <summary>A half-year to confirm, the audit that a lower score proposes, an audit to conduct, and a step on a finding.</summary>
+    Assessment, AuditProposal, BranchAudit, Finding,
+    /// <summary>A measure of a task book, and a goal, debrief or objection in a secretary's file.</summary>
+    Task, SecretaryFile,
     Card, Census,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,

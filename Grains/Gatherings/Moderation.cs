@@ -1,3 +1,4 @@
+using Grains.Assessments;
 using Grains.Points;
 using Grains.Rules;
 using Grains.Study;
@@ -47,6 +48,7 @@ internal sealed class Moderation(ITalk talk)
         var fact = new FlagFact(flag.Seq, flag.By.Member, reason, draft.At);
         // Not audited: the author may be able to read the audit and must not learn who flagged.
         draft.Add(fact);
+        draft.Add(new FlagRaised(flag.Seq, draft.At));
         Flags.Apply(fact);
         return Done with { At = draft.At };
     }
@@ -209,6 +211,7 @@ internal sealed class Moderation(ITalk talk)
     {
         var settled = new FlagsSettled(seq, outcome);
         draft.Add(settled);
+        draft.Add(new FlagsDecided(seq, draft.At));
         Flags.Apply(settled);
     }
 

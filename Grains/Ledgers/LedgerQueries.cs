@@ -1,3 +1,4 @@
+using Grains.Assessments;
 using Grains.Dues;
 using Grains.Duties;
 using Grains.Gatherings;
@@ -13,11 +14,10 @@ namespace Grains.Ledgers;
 /// <summary>Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.</summary>
 public sealed class LedgerQueries(
     HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, GatheringQueries gatherings, MinutesService minutes, DuesDesk dues, ResultService results,
-    HubCalendar calendar, TimeProvider clock) : IFeature
+    BranchAuditQueries audits, HubCalendar calendar, TimeProvider clock) : IFeature
 {
-    /// <summary>Those who keep the files, and an auditor while the audit runs.</summary>
-    public async Task<bool> MayRead(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) is null
-        || await database.First<int>($"select count(*) from branch_audit where node = {node.Id} and auditor = {by.Member} and reported_at is null and cancelled_at is null") > 0;
+    /// <summary>Those who keep the files, and an auditor until the last finding is closed.</summary>
+    public async Task<bool> MayRead(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) is null || await audits.Conducts(by, node.Id);
 
     public async Task<YearLedger> Read(Actor by, NodeRow node, Period year)
     {

@@ -54,6 +54,20 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("suggestedCandidates", "推荐的人选", ["election_suggestion"], """
             select election, count(*) as names from election_suggestion where member = @Member group by election order by election
             """),
+        new("goals", "年度目标", ["goal"], """
+            select g.year, n.name as organisation, g.text, g.mark, g.reason, g.reply, g.at from goal g join node n on n.id = g.node where g.member = @Member order by g.at
+            """),
+        new("debriefs", "述职报告", ["debrief_part"], "select year, part, text, at from debrief_part where member = @Member and text <> '' order by year, part"),
+        new("fileObjections", "书记档案有误", ["file_objection"], """
+            select year, figure, text, at, answer, answered_at from file_objection where member = @Member order by at
+            """),
+        new("taskReminders", "任务提醒", ["task_reminder"], """
+            select m.title, r.kind, r.deadline, r.at from task_reminder r join task_measure m on m.id = r.measure where r.member = @Member order by r.at
+            """),
+        new("oversightSteps", "任务和整改记录", ["task_step", "finding_step"], """
+            select 'Task' as what, step, text, at from task_step where actor = @Member
+            union all select 'Finding', step, text, at from finding_step where actor = @Member order by at
+            """),
         new("candidacies", "岗位自荐", ["post_candidate"], """
             select n.name as organisation, e.role, e.at, c.statement from post_candidate c join post_election e on e.id = c.election join node n on n.id = e.node
             where c.member = @Member order by e.at

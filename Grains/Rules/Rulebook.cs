@@ -760,6 +760,51 @@ public static class Rulebook
     public static readonly Refusal ResultReason = new("result.reason", "请写明退回的原因，最多 500 字。", "Say why you return it, in 500 characters at most.", 400);
 
     // Assessment, task books and goals
+    public static readonly Refusal AssessmentText = new("assessment.text", "请把文字填写完整，每项最多 500 个字。", "Fill in each text, with at most 500 characters.", 400);
+    public static readonly Refusal AssessmentSecond = new("assessment.second", "别人刚刚先办了这一步，页面上写着是谁。你的操作没有生效。", "Somebody else took this step first, and the page says who. Yours was not saved.");
+    public static readonly Refusal SchemeWeights = new("assessment.weights", "权重须是正整数，合计正好 100。", "Weights are whole numbers above 0 that sum to exactly 100.", 400);
+    public static readonly Refusal SchemeMeasured = new("assessment.measured", "由系统计量的指标，权重合计不能少于 60。", "Criteria that are measured must make up at least 60 of the 100.", 400);
+    public static readonly Refusal SchemeCriteria = new("assessment.criteria", "每项指标要有不重复的名称（最多 20 个字），所依据的数字须在目录里，最多 3 个。", "Each criterion needs a name of its own of up to 20 characters, and at most 3 figures from the catalogue.", 400);
+    public static readonly Refusal SchemeTooMany = new("assessment.too-many", "属地考核最多 10 项指标，条线考核最多 6 项。", "The territorial line has at most 10 criteria, and an office on the sector line at most 6.", 400);
+    public static readonly Refusal SchemeStars = new("assessment.stars", "二星到五星的分数线须在 1 到 100 之间，并且逐级提高。", "The scores for two to five stars lie between 1 and 100, each above the one before.", 400);
+    public static readonly Refusal SchemeNamed = new("assessment.named", "只能点名本条线上的党组织，最多 200 个。", "Name at most 200 organisations, all of them on your sector line.", 400);
+    public static readonly Refusal JudgementScore = new("assessment.score", "评分须在 0 到 100 之间。", "A score lies between 0 and 100.", 400);
+    public static readonly Refusal JudgementOwn = new("assessment.own", "你在这个组织任职，不能给它评分。", "You hold a post in this organisation, so you cannot judge it.", 403);
+    public static readonly Refusal AssessmentPeriod = new("assessment.period", "只能评本期和上一期，只能确认刚结束的半年。", "You can judge this half-year and the last, and confirm only the last.");
+    public static readonly Refusal AssessmentConfirmed = new("assessment.confirmed", "这一期已经确认，页面上写着是谁确认的。", "This half-year has been confirmed, and the page says by whom.");
+    public static readonly Refusal AuditorInside = new("branch-audit.auditor-inside", "审核员在过去 12 个月里不能在这个组织任职，也不能是它的成员。", "The auditor must have had no post or membership in this organisation for 12 months.", 400);
+    public static readonly Refusal AuditorUnknown = new("branch-audit.auditor", "请从你所辖组织的干部和指导员中选择审核员。", "Choose the auditor from the officers and instructors of your organisations.", 400);
+    public static readonly Refusal AuditDay = new("branch-audit.day", "审核须提前 3 个工作日通知，日期在半年之内。", "An audit is announced 3 working days before, and takes place within six months.", 400);
+    public static readonly Refusal AuditRunning = new("branch-audit.running", "这个组织已经有一次审核在进行。", "An audit of this organisation is already under way.");
+    public static readonly Refusal AuditEarly = new("branch-audit.early", "还没到通知的审核日期。", "The announced day of the audit has not come yet.");
+    public static readonly Refusal AuditOver = new("branch-audit.over", "这次审核已经结束。", "This audit is over.");
+    public static readonly Refusal AuditFindings = new("branch-audit.findings", "已经记下问题的审核不能取消，一次审核最多记 50 个问题。", "An audit with findings cannot be cancelled, and has at most 50 of them.");
+    public static readonly Refusal AuditorOnly = new("branch-audit.auditor-only", "这一步由审核员来办。", "This step is for the auditor.", 403);
+    public static readonly Refusal FindingOwn = new("finding.own", "支部不能自己认可整改计划，也不能自己销号。", "A branch never agrees to its own plan or closes its own finding.", 403);
+    public static readonly Refusal FindingParty = new("finding.party", "这一步不由你来办。", "This step is not yours to take.", 403);
+    public static readonly Refusal FindingStage = new("finding.stage", "这个问题现在不在这一步。", "The finding is not at this step now.");
+    public static readonly Refusal FindingDispute = new("finding.dispute", "异议须在 5 个工作日内提出，每个结论只能提一次。", "A dispute is raised once, within 5 working days.");
+    public static readonly Refusal StarLoss = new("finding.star", "只有严重问题两次复核未通过，才能降一颗星；每半年最多一次，一星不再降。", "A star is taken only for a major finding that failed two re-audits, once a half-year at most, and never the last one.");
+    public static readonly Refusal DeadlinePast = new("task.deadline", "期限不能早于今天，最多在 5 年之内。", "A deadline cannot be in the past, or more than 5 years ahead.", 400);
+    public static readonly Refusal DemonstrationCriteria = new("demonstration.criteria", "示范单位在最近一次确认的考核中，六项指标都要达到 60 分。", "A demonstration unit needs 60 or more in all six criteria of its last confirmed assessment.");
+    public static readonly Refusal DemonstrationFinding = new("demonstration.finding", "还有严重问题没有销号，不能评为示范单位。", "An organisation with an open major finding cannot be a demonstration unit.");
+    public static readonly Refusal DemonstrationProgramme = new("demonstration.programme", "在本企业之外授予称号，须填写获批的创建示范活动项目编号（最多 60 个字）。", "Outside the branch's own enterprise, the title needs the number of the approved programme, in up to 60 characters.", 400);
+    public static readonly Refusal TaskPost = new("task.post", "牵头和配合岗位须是本组织或下级组织的岗位，配合岗位最多 10 个。", "Leading and supporting posts belong to this organisation or one below it, with at most 10 supporting.", 400);
+    public static readonly Refusal TaskProof = new("task.proof", "请选择凭据：目录里的比率和 0.1% 到 100% 的目标，或者 1 到 999 次的事实，或者书面说明。", "Choose a proof: a ratio from the catalogue with a target from 0.1 to 100 %, a fact that happens 1 to 999 times, or a written account.", 400);
+    public static readonly Refusal TaskBookSize = new("task.size", "一本任务书最多 500 项举措。", "A task book has at most 500 measures.", 400);
+    public static readonly Refusal TaskFile = new("task.file", "读不了这个文件。请按模板填写 XLSX，不超过 2 MB。", "This file cannot be read. Use the XLSX template, up to 2 MB.", 400);
+    public static readonly Refusal IssuerOnly = new("task.issuer-only", "只有下达任务的人可以这样做。", "Only the issuer can do this.", 403);
+    public static readonly Refusal TaskOwnerOnly = new("task.owner-only", "只有牵头人可以提交说明。", "Only the holder of the leading post can hand in an account.", 403);
+    public static readonly Refusal TaskOwnAccount = new("task.own-account", "自己提交的说明须由别人认定。", "Somebody else has to accept an account that you handed in.", 403);
+    public static readonly Refusal TaskStage = new("task.stage", "这项举措现在不在这一步。有事实为凭的举措不用提交说明。", "The measure is not at this step now. One that a fact proves takes no account.");
+    public static readonly Refusal GoalTime = new("goal.time", "目标在一月商定（十二月可以先提出；新任职的在 31 天内），在十二月评定（最迟次年一月）。", "Goals are agreed in January, or in the December before, or within 31 days of taking the post. They are marked in December, or in January at the latest.");
+    public static readonly Refusal GoalsMost = new("goal.most", "一年最多 5 项目标。", "There are at most 5 goals a year.");
+    public static readonly Refusal GoalParty = new("goal.party", "目标由一方提出、另一方同意；由上级评定，由本人回应。", "One side proposes a goal and the other agrees. The level above marks it, and its holder replies.", 403);
+    public static readonly Refusal GoalStage = new("goal.stage", "这项目标现在不在这一步。", "The goal is not at this step now.");
+    public static readonly Refusal DebriefEarly = new("debrief.early", "述职报告在 12 月 1 日起草。", "The debrief is drafted on 1 December.");
+    public static readonly Refusal FileOwnOnly = new("secretary-file.own-only", "只有本人可以这样做。", "Only the person whose file this is can do that.", 403);
+    public static readonly Refusal ObjectionOpen = new("secretary-file.objection", "这个数字已经报过有误，正在等答复。", "You have already objected to this figure, and the answer is still to come.");
+    public static readonly Refusal ObjectionEntered = new("secretary-file.entered", "这个数字有你录入的内容，须由别人答复。", "You entered part of this figure, so somebody else has to answer.", 403);
 
     // Enterprise contacts
 

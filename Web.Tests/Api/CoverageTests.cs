@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Grains.Time;
+using Microsoft.Extensions.DependencyInjection;
+using Storage;
 using Web.Tests.Live;
 using Web.Tests.Support;
 
@@ -18,7 +20,8 @@ public sealed class CoverageTests(HubServer hub) : IClassFixture<HubServer>
         var target = $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("o-")}}","measure":"registered","goal":950,"until":"{{until:yyyy-MM-dd}}","source":"=1+1"}""";
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/targets", target)).Expect(HttpStatusCode.NoContent);
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/targets", target)).Expect(HttpStatusCode.NoContent);
-        var award = $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("x-")}}","title":"示范配送站","reason":"评选","until":"{{until:yyyy-MM-dd}}"}""";
+        await Merit.ConfirmAsync(hub.Services.GetRequiredService<HubDatabase>(), Tenant.Branch, Tenant.OfficerAbove.Id);
+        var award = $$"""{"requestId":"{{Moves.Request()}}","id":"{{Moves.NewId("x-")}}","title":"示范配送站","reason":"评选","programme":"浙示 3 号","until":"{{until:yyyy-MM-dd}}"}""";
         (await above.PostAsync($"/api/nodes/{Tenant.Branch}/demonstrations", award)).Expect(HttpStatusCode.NoContent);
 
         var targets = (await member.GetAsync($"/api/nodes/{Tenant.Branch}/targets")).Expect(HttpStatusCode.OK).Json;

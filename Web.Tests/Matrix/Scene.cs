@@ -106,6 +106,8 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             await ElectionScene.SetAsync(hub);
         }
 
+        await AssessmentScene.SetAsync(hub, Speaks);
+
         // A room takes a dozen commands, so it is there only where the row asks for one.
         var room = Speaks("/gatherings") || Speaks("/media") || Speaks("/papers") || row?.Contains(' ', StringComparison.Ordinal) == false
             ? await RoomAsync(hub, closed)

@@ -1,5 +1,6 @@
 using Grains.Absences;
 using Grains.Accounts;
+using Grains.Assessments;
 using Grains.Bulletins;
 using Grains.Corrections;
 using Grains.Development;
@@ -12,6 +13,7 @@ using Grains.Plans;
 using Grains.Pockets;
 using Grains.Rules;
 using Grains.Suggestions;
+using Grains.Tasks;
 using Grains.Time;
 using Grains.Training;
 using Grains.Votes;
@@ -32,7 +34,7 @@ public sealed class NoticeRoutes : IRoutes
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
     NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
-    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections,
+    Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TaskReminders tasks, BranchAuditQueries audits,
     LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
@@ -63,6 +65,10 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.Training, $"{it.Subject}/{it.Kind}", "", "", it.At) { Title = it.Title, Training = it.Kind }),
             .. (await admissions.Decided(member, since)).Select(static it =>
                 new NoticeView(it.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved, it.Id, "", it.NodeName, it.DecidedAt!.Value)),
+            .. (await tasks.Of(member, since, cancellation)).Select(static it =>
+                new NoticeView(it.Kind == TaskReminder.Soon ? NoticeKind.TaskSoon : it.Kind == TaskReminder.Overdue ? NoticeKind.TaskOverdue : NoticeKind.TaskAbove,
+                    $"{it.Book}/{it.Measure}/{it.At.ToUnixTimeMilliseconds()}", "", it.NodeName, it.At) { Title = it.Title }),
+            .. (await audits.AnnouncedTo(by, since, cancellation)).Select(static it => new NoticeView(NoticeKind.BranchAudit, it.Id, it.Node, it.NodeName, it.AnnouncedAt)),
             .. (await votes.ToConfirm(member, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Count, it.Gathering, "", "", it.At) { Title = it.Vote.Title }),
             .. (await plans.Notices(member, clock.Now(), cancellation)).Select(static it =>
@@ -145,6 +151,10 @@ public enum NoticeKind
     Approved, NotApproved,
     /// <summary>The member is asked to confirm a paper count.</summary>
     Count,
+    /// <summary>A measure of a task book is due in 7 days, overdue, or still overdue 10 working days later.</summary>
+    TaskSoon, TaskOverdue, TaskAbove,
+    /// <summary>An audit was announced.</summary>
+    BranchAudit,
     /// <summary>Somebody answered the member in a chat or gathering.</summary>
     Answer,
     Mention,
