@@ -18,6 +18,7 @@ import QrButton from '@/member/data/QrButton.vue'
 import Facts from './Facts.vue'
 import Schedule from './Schedule.vue'
 import ThisMonth from './ThisMonth.vue'
+import Stars from './Stars.vue'
 
 /** A node of the tree. Nothing here is polled: the hub says when it has to be read again. */
 const props = defineProps<{ id: string }>()
@@ -63,6 +64,7 @@ useEvent('news', (news) => {
             <h1>{{ node.name }}</h1>
             <QrButton :path="`/branch/${node.id}`" :what="node.name" kind="branch" />
           </div>
+          <Stars :id="node.id" />
         </header>
         <Schedule :node="node" @changed="load" />
         <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />

@@ -39,6 +39,7 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
   late: (it) => `/ask/${it.id}`,
   transfer: (it) => `/transfer/${it.id}`,
 }
+const bookPath = (it: NoticeLine) => `/org/tasks/${placeOf(it)}`
 /** The same for lines that are marked as read together, not place by place. */
 const links: typeof paths = {
   ...paths,
@@ -64,6 +65,10 @@ const links: typeof paths = {
   noPassword: () => '/me/account',
   factorDue: () => '/me/account',
   transferInvitation: () => '/transfer',
+  taskSoon: bookPath,
+  taskOverdue: bookPath,
+  taskAbove: bookPath,
+  branchAudit: (it) => `/org/audits/${it.id}`,
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',
 }
@@ -94,6 +99,7 @@ useLiveRead(
     'correction',
     'election-news',
     'life',
+    'desk',
   ],
   () => void load(),
 )

@@ -4,6 +4,8 @@ import { isStudy, talkPath } from '@/shared/live/ids'
 /** Where several matters of one kind are dealt with. Flags and minutes have no list: there the most urgent one opens. */
 const LISTS: Partial<Record<MatterView['kind'], string>> = {
   admission: '/org/development',
+  auditProposal: '/org/assessment',
+  branchAudit: '/org/audits',
   card: '/org/cards',
   census: '/census',
   candidates: '/org/approvals',
@@ -24,6 +26,11 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   transfer: '/org/transfers',
 }
 const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
+  assessment: (id) => `/org/assessment/${id}`,
+  auditProposal: (id) => `/org/assessment/${id}`,
+  branchAudit: (id) => `/org/audits/${id}`,
+  finding: (id) => `/org/audits/${id}`,
+  task: (id) => `/org/tasks/${id}`,
   card: (id) => `/card/${id}`,
   census: (id) => `/census/${id}`,
   candidates: (id) => `/elections/${id}`,

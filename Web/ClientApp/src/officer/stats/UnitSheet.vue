@@ -11,6 +11,7 @@ const { t } = useFormat()
 const title = ref(props.units.own?.title ?? '')
 const text = ref('')
 const until = ref('')
+const programme = ref('')
 const heading = computed(() =>
   t(props.review ? 'stats.units.review' : 'stats.units.award', { name: props.name }),
 )
@@ -25,6 +26,7 @@ async function submit(requestId: string) {
       title: title.value.trim(),
       reason: text.value.trim(),
       until: until.value,
+      programme: programme.value,
     })
   }
   emit('done')
@@ -41,6 +43,7 @@ async function submit(requestId: string) {
     :run="submit"
     @close="emit('close')"
   >
+    <p class="small quiet">{{ t('stats.units.needs') }}</p>
     <div v-if="!review" class="field">
       <label for="unit-title">{{ t('stats.units.name') }}</label>
       <input id="unit-title" v-model="title" class="input" maxlength="60" required data-testid="unit-title" />
@@ -57,6 +60,10 @@ async function submit(requestId: string) {
         data-testid="unit-text"
       />
     </div>
+    <label v-if="!review" class="field">
+      <span>{{ t('stats.units.programme') }}</span>
+      <input v-model="programme" class="input" maxlength="60" data-testid="unit-programme" />
+    </label>
     <div class="field">
       <label for="unit-until">{{ t('stats.units.until') }}</label>
       <input id="unit-until" v-model="until" class="input" type="date" required data-testid="unit-until" />

@@ -34,7 +34,7 @@ async function revoke(why: string) {
             · {{ t('stats.units.reviewed', { day: date(it.reviewedAt) }) }}</template
           >
         </p>
-        <p class="small quiet">{{ it.review || it.reason }}</p>
+        <p class="small quiet">{{ [it.review || it.reason, it.programme].filter(Boolean).join(' · ') }}</p>
       </li>
     </ul>
     <div v-if="units.mayAward" class="row">

@@ -79,6 +79,9 @@ const words: typeof zh = {
   },
   units: {
     title: 'Demonstration units',
+    needs:
+      'It needs 60 or more in all six criteria of the last confirmed assessment, and no open major finding.',
+    programme: 'Number of the approved programme (needed outside the branch’s own enterprise)',
     total: '{n} demonstration units here and below.',
     term: '{since} to {until}',
     reviewed: 'reviewed {day}',

@@ -75,6 +75,8 @@ export default {
   },
   units: {
     title: '示范单位',
+    needs: '最近一次确认的考核中六项指标都要达到 60 分，且没有未销号的严重问题。',
+    programme: '获批项目编号（在本企业之外授予时必填）',
     total: '本组织及所属组织现有示范单位 {n} 个。',
     term: '{since} 至 {until}',
     reviewed: '{day} 复核',

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { get, post } from '@/shared/api/http'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useList } from '@/shared/pages/useList'
+import StepSheet from './StepSheet.vue'
+
+/** Announces an audit, or gives one that exists to another auditor. Only people who may audit the organisation are offered. */
+const props = defineProps<{ node: string; audit?: string }>()
+const router = useRouter()
+const [auditor, day, earliest] = [ref(''), ref(''), ref('')]
+const { word, items, refusal } = useList(async (name) => {
+  const found = await get('/api/nodes/{id}/auditors', { id: props.node, name })
+  earliest.value = found.earliest
+  day.value ||= found.earliest
+  return { items: found.auditors }
+})
+
+async function send(requestId: string) {
+  const asked = { requestId, auditor: auditor.value }
+  if (props.audit) return post('/api/branch-audits/{id}/auditor', asked, { id: props.audit })
+  const { id } = await post('/api/nodes/{id}/branch-audits', { ...asked, day: day.value }, { id: props.node })
+  await router.push(`/org/audits/${id}`)
+}
+</script>
+
+<template>
+  <StepSheet :title="$t(audit ? 'assessment.audit.replace' : 'assessment.audit.announce')" :run="send">
+    <p class="small quiet">{{ $t('assessment.audit.rule') }}</p>
+    <input
+      v-model="word"
+      class="input"
+      type="search"
+      :placeholder="$t('assessment.audit.find')"
+      :aria-label="$t('assessment.audit.find')"
+    />
+    <RefusalNote :refusal="refusal" />
+    <label class="field">
+      <span>{{ $t('assessment.audit.auditor') }}</span>
+      <select v-model="auditor" class="input" required data-testid="auditor">
+        <option v-for="it in items" :key="it.member" :value="it.member">
+          {{ it.name }} · {{ it.nodeName }}
+        </option>
+      </select>
+    </label>
+    <label v-if="!audit" class="field">
+      <span>{{ $t('assessment.audit.day') }}</span>
+      <input v-model="day" class="input" type="date" :min="earliest" required data-testid="audit-day" />
+    </label>
+  </StepSheet>
+</template>

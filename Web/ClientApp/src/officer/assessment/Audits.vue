@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRoute } from 'vue-router'
+import { get } from '@/shared/api/http'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { useList } from '@/shared/pages/useList'
+import AuditLine from './AuditLine.vue'
+import { paged, useReload } from './pages'
+import Tabs from './Tabs.vue'
+
+/** The audits at the officer's posts and those that they conduct, or all at and below one organisation. */
+const route = useRoute()
+const node = computed(() => route.query.node as string | undefined)
+const list = useList(
+  async (_, from) =>
+    paged(await get('/api/branch-audits', { node: node.value, from: Number(from ?? 0) }), from),
+  [node],
+)
+useReload(list.load)
+</script>
+
+<template>
+  <ListPage
+    :title="$t('assessment.audit.title')"
+    :lead="$t('assessment.audit.lead')"
+    :list="list"
+    :empty="$t('assessment.audit.none')"
+    :more="$t('act.more')"
+  >
+    <template #above><Tabs at="audits" /></template>
+    <template #default="{ items }">
+      <ul class="card list">
+        <AuditLine v-for="it in items" :key="it.id" :audit="it" />
+      </ul>
+    </template>
+  </ListPage>
+</template>

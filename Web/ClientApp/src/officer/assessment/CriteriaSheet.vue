@@ -1,0 +1,122 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { Criterion, SchemesView } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import StepSheet from './StepSheet.vue'
+
+/** The next version of the criteria, beginning as a copy of the last. */
+const props = defineProps<{ view: SchemesView; sector?: string }>()
+const { t, say } = useFormat()
+const last = props.view.versions[0]
+const blank = (): Criterion => ({ name: '', weight: 10, figures: [] })
+const criteria = ref((last?.criteria ?? [blank()]).map((it) => ({ ...it, figures: [...it.figures] })))
+const stars = ref([...(last?.stars ?? [])])
+const nodes = ref(props.view.named.filter((id) => props.view.attached.some((it) => it.id === id)))
+const sum = computed(() => criteria.value.reduce((all, it) => all + Number(it.weight), 0))
+const hasClimate = computed(() => criteria.value.some((it) => it.figures.includes('flagsInTime')))
+const FIGURES_MOST = 3
+
+/** There is always one empty choice more, up to the limit. */
+const slotsOf = (it: Criterion) => [...it.figures, ''].slice(0, FIGURES_MOST)
+function choose(it: Criterion, nth: number, event: Event) {
+  it.figures[nth] = (event.target as HTMLSelectElement).value
+  it.figures = [...new Set(it.figures.filter(Boolean))]
+}
+const save = (requestId: string, source: string) =>
+  post(
+    '/api/assessment/criteria',
+    {
+      requestId,
+      version: last?.version ?? 0,
+      criteria: criteria.value,
+      stars: stars.value,
+      nodes: nodes.value,
+      source,
+    },
+    { sector: props.sector },
+  )
+</script>
+
+<template>
+  <StepSheet
+    :title="t('assessment.criteria.change')"
+    :confirm="t('act.save')"
+    :ask="t('assessment.criteria.source')"
+    :run="save"
+  >
+    <div v-for="(it, place) in criteria" :key="place" class="criterion" data-testid="criterion-form">
+      <label class="field"
+        ><span>{{ t('assessment.criteria.name') }}</span
+        ><input v-model="it.name" class="input" maxlength="20" required
+      /></label>
+      <label class="field"
+        ><span>{{ t('assessment.criteria.weight') }}</span
+        ><input v-model.number="it.weight" class="input" type="number" min="1" max="100" required
+      /></label>
+      <select
+        v-for="(id, nth) in slotsOf(it)"
+        :key="nth"
+        class="input basis"
+        :value="id"
+        :aria-label="t('assessment.criteria.basis')"
+        @change="choose(it, nth, $event)"
+      >
+        <option value="">
+          {{ t(nth ? 'assessment.criteria.noFurther' : 'assessment.criteria.judged') }}
+        </option>
+        <option v-for="figure in view.figures" :key="figure.id" :value="figure.id">{{ say(figure) }}</option>
+      </select>
+      <button type="button" class="button slim bare" @click="criteria.splice(place, 1)">
+        {{ t('assessment.remove') }}
+      </button>
+    </div>
+    <p class="row">
+      <button type="button" class="button slim" @click="criteria.push(blank())">
+        {{ t('assessment.criteria.add') }}
+      </button>
+      <button
+        v-if="!hasClimate"
+        type="button"
+        class="button slim"
+        @click="criteria.push({ name: '网络风气', weight: 10, figures: ['flagsInTime'] })"
+      >
+        {{ t('assessment.criteria.climate') }}
+      </button>
+    </p>
+    <p role="status">{{ t('assessment.criteria.sum', { n: sum }) }}</p>
+    <div v-if="!sector" class="stars">
+      <label v-for="(_, nth) in stars" :key="nth" class="field">
+        <span>{{ t('assessment.criteria.star', { n: nth + 2 }) }}</span>
+        <input v-model.number="stars[nth]" class="input" type="number" min="1" max="100" required />
+      </label>
+    </div>
+    <div v-else role="group" :aria-label="t('assessment.sector.named')">
+      <h3>{{ t('assessment.sector.named') }}</h3>
+      <label v-for="it in view.attached" :key="it.id" class="choice"
+        ><input v-model="nodes" type="checkbox" :value="it.id" />{{ it.name }}</label
+      >
+    </div>
+  </StepSheet>
+</template>
+
+<style scoped>
+.criterion {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 6rem;
+  gap: 8px;
+  padding-bottom: 12px;
+  border-bottom: 1px solid var(--line);
+}
+.basis {
+  grid-column: 1;
+}
+.row {
+  flex-wrap: wrap;
+}
+.stars {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: 8px;
+}
+</style>

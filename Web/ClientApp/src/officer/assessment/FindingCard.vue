@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { FindingView } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNow } from '@/shared/live/clock'
+import { today } from './pages'
+import StepSheet from './StepSheet.vue'
+import TextField from './TextField.vue'
+
+/** A finding: what it waits for, what has happened, and the steps that are the reader's. */
+const props = defineProps<{ view: FindingView }>()
+const emit = defineEmits<{ changed: [] }>()
+const { t, date } = useFormat()
+const now = useNow()
+const finding = computed(() => props.view.finding)
+const late = computed(() => props.view.isMine && props.view.due <= now.value)
+/** With the version that the reader saw when they chose it. */
+const chosen = ref<{ step: FindingView['steps'][number]; version: number }>()
+const [cause, day] = [ref(''), ref('')]
+
+const send = (requestId: string, text: string) =>
+  post(
+    '/api/findings/{id}/steps',
+    { requestId, ...chosen.value!, text, cause: cause.value, day: day.value || undefined },
+    { id: finding.value.id },
+  )
+</script>
+
+<template>
+  <section class="card stack" data-testid="finding">
+    <h2>{{ t(finding.major ? 'assessment.finding.major' : 'assessment.finding.minor') }}</h2>
+    <p>{{ finding.text }}</p>
+    <p class="small">
+      <span class="tag" :class="{ pine: finding.closedAt, ochre: late }" data-testid="finding-state">{{
+        t(`assessment.finding.state.${finding.disputedAt ? 'disputed' : finding.state}`)
+      }}</span>
+      <span v-if="!finding.closedAt" class="quiet due">{{
+        t('assessment.due', { day: date(view.due - 1) })
+      }}</span>
+    </p>
+    <ol v-if="view.history.length" class="list small">
+      <li v-for="(it, nth) in view.history" :key="nth">
+        <p class="quiet">
+          {{ t(`assessment.finding.step.${it.step}`) }} · {{ it.byName }} · {{ date(it.at) }}
+        </p>
+        <p v-if="it.day">
+          {{ t('assessment.finding.planned', { cause: it.cause, text: it.text, day: date(it.day) }) }}
+        </p>
+        <p v-else-if="it.text">{{ it.text }}</p>
+      </li>
+    </ol>
+    <p v-if="view.steps.length" class="row">
+      <button
+        v-for="step in view.steps"
+        :key="step"
+        type="button"
+        class="button slim"
+        :data-testid="`finding-${step}`"
+        @click="chosen = { step, version: finding.version }"
+      >
+        {{ t(`assessment.finding.step.${step}`) }}
+      </button>
+    </p>
+    <StepSheet
+      v-if="chosen"
+      :title="t(`assessment.finding.step.${chosen.step}`)"
+      :ask="
+        chosen.step === 'agree'
+          ? undefined
+          : t(
+              chosen.step === 'plan'
+                ? 'assessment.finding.action'
+                : chosen.step === 'askReaudit'
+                  ? 'assessment.finding.did'
+                  : 'assessment.reason',
+            )
+      "
+      :run="send"
+      @close="chosen = undefined"
+      @changed="emit('changed')"
+    >
+      <p class="quiet">{{ finding.text }}</p>
+      <TextField
+        v-if="chosen.step === 'plan'"
+        v-model="cause"
+        :label="t('assessment.finding.cause')"
+        testid="finding-cause"
+      />
+      <template #after>
+        <label v-if="chosen.step === 'plan'" class="field">
+          <span>{{ t('assessment.finding.day') }}</span>
+          <input v-model="day" class="input" type="date" :min="today()" required data-testid="finding-day" />
+        </label>
+      </template>
+    </StepSheet>
+  </section>
+</template>
+
+<style scoped>
+.due {
+  margin-left: 8px;
+}
+.row {
+  flex-wrap: wrap;
+}
+</style>

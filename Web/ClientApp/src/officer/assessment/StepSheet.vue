@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import TextField from './TextField.vue'
+
+/** One step, with the text that it needs. The page is read again after a refusal too, so that it shows who was first. */
+const props = defineProps<{
+  title: string
+  confirm?: string
+  /** Label of the text; without it there is none. */
+  ask?: string
+  run: (requestId: string, text: string) => Promise<unknown>
+}>()
+const emit = defineEmits<{ close: []; changed: [] }>()
+const text = ref('')
+
+async function submit(requestId: string) {
+  try {
+    await props.run(requestId, text.value)
+    emit('close')
+  } finally {
+    emit('changed')
+  }
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="title"
+    :confirm="confirm ?? $t('act.confirm')"
+    testid="step-confirm"
+    :run="submit"
+    @close="emit('close')"
+  >
+    <slot />
+    <TextField v-if="ask" v-model="text" :label="ask" />
+    <slot name="after" />
+  </FormSheet>
+</template>
