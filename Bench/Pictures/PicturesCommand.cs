@@ -20,7 +20,8 @@ internal static class PicturesCommand
         (4, ["/org", "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
             "/org/year", "/org/year/BRANCH/talks", "/org/unseen/BRANCH", "/summon", "/console/LIVE", "/hall/LIVE", "/console/OVER", "/desk", "/org/transfers", "/org/pocket", "/org/cards", "/org/members", "/org/birthdays",
             "/org/offices", "/org/development", "/org/declarations", "/org/corrections", "/org/import", "/org/export", "/org/audit", "/org/virtual"]),
-        (6, ["/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
+        (6, ["/org/assessment", "/org/criteria", "/org/audits/ba-demo", "/org/tasks/tb-demo", "/org/files",
+            "/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
     ];
 
     public static Command Create()

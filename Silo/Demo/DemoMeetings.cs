@@ -128,11 +128,14 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
         await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await DemoRecords.AskAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));
+        var assessed = Task.Run(() => DemoAssessments.ConfirmAsync(services, _secretary.Node), stopping);
         foreach (var (nth, line) in DemoTalk.Later.Index())
         {
             await Task.Delay(Pause, stopping);
             await room.Submit(Device, [new Post(people[line.Who], $"later-{nth}", line.Text, null, null)]);
         }
+
+        await assessed;
     }
 
     private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>

@@ -63,6 +63,7 @@ internal static class DemoTenant
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
         await DemoOutreach.RecordAsync(database, plan, enterprises, plan.Members.First(member => member.Number == signIns[2].Number), TimeProvider.System.GetUtcNow());
+        await new DemoAssessments(plan, plan.Nodes.First(node => node.Id == registered.Node), TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await GivePhonesAsync(database);
         return signIns;
     }

@@ -21,6 +21,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/org", "/org/tree", "/org/enterprises", "/stats", "/census", "/org/transfers", "/org/dues", "/org/funds", "/org/dues-policy", "/org/pocket", "/org/leavers", "/org/cards", "/org/unit-transfer",
         "/org/coverage", "/org/instructors", "/org/visits", "/org/coverage-policy", "/org/grid-card/b-demogrid00000000000000",
         "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
+        "/org/assessment", "/org/criteria", "/org/audits", "/org/audits/ba-demo", "/org/tasks", "/org/tasks/tb-demo", "/org/files",
         "/org/elections", "/org/approvals", "/elections/el-demo-above",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
