@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text;
+using Grains.Absences;
 using Grains.Assessments;
 using Grains.Branches;
 using Grains.Bulletins;
@@ -14,6 +15,7 @@ using Grains.Declarations;
 using Grains.Desks;
 using Grains.Development;
 using Grains.Dues;
+using Grains.Duties;
 using Grains.Elections;
 using Grains.Enterprises;
 using Grains.Evaluations;
@@ -156,6 +158,11 @@ public sealed class RightsMatrixTests
         .. Of("may know of the meeting", "IGatheringGrain.Votes"),
         .. Of("a voter who is inside", typeof(CastBallot), "IGatheringGrain.VoteNames"),
         .. Of("Personnel, never for oneself", typeof(TakeStep)),
+        .. Of("Personnel", typeof(ExplainMissed)),
+        .. Of("Personnel, never for oneself", typeof(RecordTalk), typeof(ReviewActivist), typeof(AnswerUnseen)),
+        .. Of("one's own", typeof(DenyTalk), typeof(AskContact)),
+        .. Of("Policy", typeof(SetDutyPolicy)),
+        .. Of("the branch's own secretary or deputy", typeof(SetSeenPolicy)),
         .. Of("anyone; a member whose relation is not registered here", typeof(Declare)),
         .. Of("Personnel of the desk and of the branch", typeof(AcceptDeclaration)),
         .. Of("Personnel of the desk", typeof(AnswerDeclaration)),
