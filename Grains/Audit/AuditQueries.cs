@@ -32,12 +32,14 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
     /// <param name="before">Position below which the page begins; null: from the newest.</param>
     public Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
         string path, string kind, long? from, long? to, long? before, CancellationToken cancellation) => database.Query<AuditEntry>($"""
-        select a.id, a.at, coalesce(who.name, a.actor) as actor, a.action,
-            coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, a.subject) as subject,
+        select a.id, a.at, coalesce(who.name, contact.name, a.actor) as actor, a.action,
+            coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, s.title, a.subject) as subject,
             a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id, coalesce(t.member, k.member, a.subject) as subject_id
         from audit a
         join node p on p.id = a.place
         left join member who on who.id = a.actor
+        left join enterprise_contact contact on contact.id = a.actor
+        left join selection s on s.id = a.subject
         left join member m on m.id = a.subject
         left join node n on n.id = a.subject
         left join gathering g on g.id = a.subject
@@ -68,6 +70,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
             left join gathering g on g.id = a.subject
             where a.actor <> {member} and a.id < {before ?? long.MaxValue} and (a.action like '%.look' or a.action like '%.export')
                 and (a.subject = {member}
+                    or exists (select 1 from selection_application c where c.member = {member} and c.selection = a.subject and c.at <= a.at)
                     or a.subject in (select gathering from roster_line where member = {member})
                     or (a.action in ('duty.look', 'unseen.look', 'people.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
                         and a.subject in (select id from mine))

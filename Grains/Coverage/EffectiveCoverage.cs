@@ -57,6 +57,11 @@ public sealed class EffectiveCoverage(HubDatabase database, DutyQueries duties, 
         where e.id = {enterprise} and e.state = 'Active' and {new CoverageTerms(duties, calendar, LastQuarter(now), now, 0).IsEffective}
         """, cancellation) > 0;
 
+    /// <summary>Whether the hub held dues of the enterprise's branch then. Without them, being covered is about gatherings only.</summary>
+    public async Task<bool> HadDues(string enterprise, DateTimeOffset now) => await database.First<long>($"""
+        select count(*) from enterprise e join node n on n.id = e.node where e.id = {enterprise} and {new CoverageTerms(duties, calendar, LastQuarter(now), now, 0).HasDues}
+        """) > 0;
+
     public async Task<IReadOnlyList<CoverageCell>> Cells(string path, DateTimeOffset now)
     {
         var terms = await Terms(path, now);

@@ -16,6 +16,8 @@ public enum MatterKind
     Card, Census,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,
+    /// <summary>A contract change to answer, an attestation to consent to, a selection to go on with, and a candidate's disputed score.</summary>
+    Contract, Attestation, Selection, ScoreDispute,
     Consultation, Correction, Declaration, Development,
     /// <summary>The worklist of dues, an entry to sign, and the yearly report to present.</summary>
     Dues, Funds, FundReport,

@@ -35,9 +35,10 @@ public sealed record OutgoingPost(OfficeLine Post, bool MayStay);
 /// <summary>An election as one person sees it.</summary>
 /// <param name="Approves">The reader consents and confirms.</param>
 /// <param name="IsRoot">Approvals come from outside the hub and are recorded with their reference.</param>
+/// <param name="Selected">Names of those whom a 双荐双考双选 has made candidates for secretary.</param>
 public sealed record ElectionDeskView(
     Election Election, string NodeName, bool IsMember, bool Organises, bool Approves, bool MayCancel, bool IsRoot, bool PhonesAllowed,
-    IReadOnlyList<SuggestedName> Own, IReadOnlyList<SuggestedName> Suggested, NextBallot? Next, VoteRecord[] Votes, HeldPost[] Incoming, OutgoingPost[] Outgoing);
+    IReadOnlyList<SuggestedName> Own, IReadOnlyList<SuggestedName> Suggested, IReadOnlyList<string> Selected, NextBallot? Next, VoteRecord[] Votes, HeldPost[] Incoming, OutgoingPost[] Outgoing);
 
 public sealed class ElectionQueries(
     HubDatabase database, ElectionStore store, Constituencies constituencies, IOrganisationStore organisation, OfficeService offices, PrivacyService privacy,
@@ -78,6 +79,7 @@ public sealed class ElectionQueries(
             PhonesAllowed: await phones.Allows(election.Node, calendar.DateOf(clock.Now())),
             Own: await Suggested($"s.election = {id} and s.member = {by.Member}"),
             Suggested: unit.IsOnCommittee ? StrokeOrder.Sort(await Suggested($"s.election = {id}"), static it => it.Name) : [],
+            Selected: unit.Organises || approves ? await database.Query<string>(Selections.SelectionQueries.Standing(election.Node)) : [],
             Next(election), await votes.About(id),
             Incoming: election.Stage == ElectionStage.Elected ? await Incoming(election, unit) : election.Posts(),
             Outgoing: [.. outgoing.Select(post => new OutgoingPost(post, ElectionRules.MayStay(election, post)))]);

@@ -1,3 +1,4 @@
+using Grains.ContractChanges;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;
@@ -24,7 +25,8 @@ public sealed record CoverEnterprise(string? RequestId, string? Node);
 public sealed record DeclareMember(string? RequestId, string? Name, Category? Category, [Optional] string? Number);
 
 /// <param name="Id">The declaration.</param>
-public sealed record WithdrawMember(string? RequestId, string? Id);
+/// <param name="OtherCause">It has nothing to do with a change of contract that waits for an answer.</param>
+public sealed record WithdrawMember(string? RequestId, string? Id, [Optional] bool OtherCause);
 
 /// <summary>The head of an enterprise without an organisation of its own gets a seat on the node that covers it: enters and speaks, never counts.</summary>
 public sealed record GrantSeat(string? RequestId, string? Name, string? Number);
@@ -146,9 +148,10 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember asked) =>
         Change(by, id, asked.RequestId, EnterpriseActions.Withdraw, $"withdraw {id} {asked.Id}", async (enterprise, change) =>
-            (await registry.Declared(id)).All(d => d.Id != asked.Id) ? Rulebook.NotFound : TreeService.Touch(enterprise.Node)
+            (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared ? Rulebook.NotFound : TreeService.Touch(enterprise.Node)
                 .Must($"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null")
-                .Answer(OrganisationAnswer.Text(asked.Id!)));
+                .Answer(OrganisationAnswer.Text(asked.Id!))
+                .Then(await ContractHold.Ask(database, declared.Member, asked.OtherCause)));
 
     public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat asked)
     {

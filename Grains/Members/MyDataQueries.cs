@@ -371,6 +371,17 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select e.name as enterprise, d.name, d.category, d.at, d.ended_at
             from enterprise_member d join enterprise e on e.id = d.enterprise where d.member = @Member order by d.at
             """),
+        new("contractFilings", "劳动合同变动备案", ["contract_filing"], """
+            select kind, effective_on, text, at, late, state, answer, answered_at from contract_filing where member = @Member order by at
+            """),
+        new("selections", "书记选聘", ["selection_application"], """
+            select s.title, a.phone, a.statement, a.at, a.withdrawn_at, a.enterprise_yes, a.committee_yes, c.part, c.score, d.text as dispute, d.answer
+            from selection_application a join selection s on s.id = a.selection
+            left join selection_score c on c.application = a.id and (c.part = 'Test' or s.state <> 'Open'
+                or (select count(*) from selection_score two where two.application = a.id and two.part in ('First', 'Second')) = 2)
+            left join selection_dispute d on d.application = a.id and d.part = c.part
+            where a.member = @Member order by a.at, c.at
+            """),
         new("declarations", "身份申报", ["declaration"], """
             select name, category, joined, region, place, employer, phone, note, at, state, answer, decided_at
             from declaration where member = @Member order by at

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Clock;
+using Grains.ContractChanges;
 using Grains.Desks;
 using Grains.Duties;
 using Grains.Gateways;
@@ -19,7 +20,8 @@ namespace Grains.Offices;
 public sealed record Appoint(string? RequestId, string? Member, Role? Role, int Years, [Optional] string? Reason);
 
 /// <summary>Ends a running post: the holder resigns, or who may appoint dismisses with a reason.</summary>
-public sealed record EndOffice(string? RequestId, string? Member, Role? Role, [Optional] string? Reason);
+/// <param name="OtherCause">It has nothing to do with a change of contract that waits for an answer.</param>
+public sealed record EndOffice(string? RequestId, string? Member, Role? Role, [Optional] string? Reason, [Optional] bool OtherCause);
 
 /// <summary>A post with its holder and term; times are Unix milliseconds.</summary>
 /// <param name="Elected">Otherwise it is an appointment (任命), as every imported post is.</param>
@@ -50,24 +52,26 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
     private const int EndedAtOnce = 200;
 
     public Task<Refusal?> Appoint(Actor by, string node, Appoint asked) =>
-        commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}", async now =>
-        {
-            var place = await organisation.Node(node, default);
-            var holder = await organisation.Actor(asked.Member ?? "", default);
-            if (OfficeRules.Ask(by, asked, place, holder, await Running(node, now)) is { } refusal)
-            {
-                return refusal;
-            }
+        commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}", now => Appointment(by, node, asked, now));
 
-            var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
-            return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
-                .Then(Accounts.Promotion.Of(holder.Member, node, asked.Role.Value))
-                .May(Expire(node, asked.Role.Value, now))
-                .Must($"""
-                    insert into office (member, node, role, since, until, appointed_by, reason)
-                    values ({holder.Member}, {node}, {asked.Role}, {now}, {now.AddYears(asked.Years)}, {by.Member}, {reason})
-                    """);
-        });
+    internal async Task<Changes> Appointment(Actor by, string node, Appoint asked, DateTimeOffset now)
+    {
+        var place = await organisation.Node(node, default);
+        var holder = await organisation.Actor(asked.Member ?? "", default);
+        if (OfficeRules.Ask(by, asked, place, holder, await Running(node, now)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
+        return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
+            .Then(Accounts.Promotion.Of(holder.Member, node, asked.Role.Value))
+            .May(Expire(node, asked.Role.Value, now))
+            .Must($"""
+                insert into office (member, node, role, since, until, appointed_by, reason)
+                values ({holder.Member}, {node}, {asked.Role}, {now}, {now.AddYears(asked.Years)}, {by.Member}, {reason})
+                """);
+    }
 
     public Task<Refusal?> End(Actor by, string node, EndOffice asked) =>
         commands.Run(by.Member, asked.RequestId, $"{node}/{asked.Role}/{asked.Member}/end", async now =>
@@ -85,7 +89,8 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
                     update office set until = {now}, ended_at = {now}, ended_by = {by.Member}, ended_why = {(own ? "resigned" : "dismissed")}
                     where member = {running.Member} and node = {node} and role = {running.Role} and since = {running.Since}
                         and ended_at is null and (until is null or until > {now})
-                    """);
+                    """)
+                .Then(await ContractHold.Ask(database, running.Role == Role.Secretary ? running.Member : null, asked.OtherCause));
         });
 
     /// <summary>

@@ -807,6 +807,43 @@ public static class Rulebook
     public static readonly Refusal ObjectionEntered = new("secretary-file.entered", "这个数字有你录入的内容，须由别人答复。", "You entered part of this figure, so somebody else has to answer.", 403);
 
     // Enterprise contacts
+    public static readonly Refusal LinkInvalid = new("link.invalid", "这个链接无效或已失效。请向给你链接的人再要一个。", "This link is not valid, or no longer valid. Ask whoever gave it to you.", 404);
+    public static readonly Refusal ContactName = new("contact.name", "请填写姓名，最多 40 个字。", "Enter a name of up to 40 characters.", 400);
+    public static readonly Refusal ContactText = new("contact.text", "请填写内容，最多 500 个字。", "Write a text of up to 500 characters.", 400);
+    public static readonly Refusal ContactYear = new("contact.year", "链接最多有效一年，最后一天不能早于今天。", "A link is valid for at most one year, and its last day can't be in the past.", 400);
+    public static readonly Refusal ContactThere = new("contact.there", "这家企业已经有联系人。请先看看是谁发的链接；要换人，先撤销。", "This enterprise already has a contact. See who gave the link, and revoke it before you give another.");
+    public static readonly Refusal ContactGone = new("contact.gone", "这个链接已经撤销或到期。", "This link has already been revoked or has expired.");
+    public static readonly Refusal ContactPolicy = new("contact.policy", "合格分是 1 到 100，答复期限是 1 到 60 个工作日，生效日不能早于今天。", "The pass mark is 1 to 100, the time to answer 1 to 60 working days, and the start can't be in the past.", 400);
+    public static readonly Refusal ContractFields = new("contract.fields", "请选择变动类型和一年以内的生效日，并写明内容，最多 500 个字。", "Choose the kind of change and a day within a year, and describe it in up to 500 characters.", 400);
+    public static readonly Refusal ContractSecretary = new("contract.secretary", "只有书记本人和企业联系人可以备案。", "Only the secretary and the enterprise's contact can file a change.", 403);
+    public static readonly Refusal ContractFiled = new("contract.filed", "这项变动已经备案，正在等上级答复。", "This change has already been filed and is waiting for an answer.");
+    public static readonly Refusal ContractsOpen = new("contract.open-most", "已经有 5 项备案在等答复，请等上级答复后再报。", "Five filings are waiting already. Wait for an answer before you file another.");
+    public static readonly Refusal ContractOwn = new("contract.own", "关于你本人的备案，要由上级的其他同志答复。", "Somebody else at the level above has to answer a filing about you.", 403);
+    public static readonly Refusal ContractAnswered = new("contract.answered", "这项备案已经有人答复，答复和答复人见列表。", "Somebody has already answered this filing. The list shows who, and what they said.");
+    public static readonly Refusal ContractAnswer = new("contract.answer", "提出异议要写明理由，最多 500 个字。", "An objection needs a reason of up to 500 characters.", 400);
+    public static readonly Refusal ContractHold = new("contract.hold", "这位书记的劳动合同变动已经备案。上级答复之前，不能因此结束其职务、撤回申报或转出。", "A change to this secretary's contract has been filed. Until the level above answers, it can't end their post or declaration, or move them elsewhere.");
+    public static readonly Refusal SelectionOrganisation = new("selection.organisation", "这家企业还没有单建或联建的党组织，请先组建。", "This enterprise has no branch of its own and no joint branch. Found one first.");
+    public static readonly Refusal SelectionPost = new("selection.post", "请填写岗位名称（最多 100 个字）和说明（最多 500 个字）。", "Give the post a title of up to 100 characters and a description of up to 500.", 400);
+    public static readonly Refusal SelectionDays = new("selection.days", "岗位至少公开 10 天，最多 180 天。", "A post is public for at least 10 days, and at most 180.", 400);
+    public static readonly Refusal SelectionRunning = new("selection.running", "这家企业已经有一项选聘在进行。", "A selection is already under way for this enterprise.");
+    public static readonly Refusal SelectionClosed = new("selection.closed", "报名已经截止。", "Applications have closed.");
+    public static readonly Refusal SelectionFull = new("selection.full", "报名人数已满，请联系发布岗位的党组织。", "No more applications can be taken. Please contact the organisation that offers the post.");
+    public static readonly Refusal SelectionEntered = new("selection.entered", "已经报名或被推荐过了。", "This person has already applied or been recommended.");
+    public static readonly Refusal SelectionSelf = new("selection.self", "负责这项选聘的人和考官不能参选，也不能推荐自己。", "Those who run or examine a selection can't be candidates in it, and nobody recommends themselves.", 403);
+    public static readonly Refusal SelectionExaminer = new("selection.examiner", "考官要由不同的人担任，参选的人不能当考官。", "Each examiner is a different person, and none of them is a candidate.");
+    public static readonly Refusal SelectionStep = new("selection.step", "这一步已经有人办过，或者还没轮到。请看最新的进展。", "This step has been taken already, or is not due yet. Look at how things stand now.");
+    public static readonly Refusal SelectionAnswers = new("selection.answers", "请回答每一道题。", "Please answer every question.", 400);
+    public static readonly Refusal SelectionScore = new("selection.score", "分数是 0 到 100 的整数。", "A score is a whole number from 0 to 100.", 400);
+    public static readonly Refusal SelectionOwnScore = new("selection.own-score", "这个分数是你录入的，要由别人答复。", "You entered this score, so somebody else has to answer.", 403);
+    public static readonly Refusal SelectionPublic = new("selection.public", "公开报名还没有截止，截止后才能确定人选。", "The post is still public. Nobody can be chosen before applications close.");
+    public static readonly Refusal SelectionYeses = new("selection.yeses", "人选要通过考试和考察，并且企业和党组织都同意。", "The person has to pass the test, be examined, and get a yes from both the enterprise and the committee.");
+    public static readonly Refusal SelectionRoster = new("selection.roster", "人选还不在这个党组织的名册上，或者姓名与报名时不同。请先办理组织关系转接。", "The person is not on this organisation's roster, or has another name than the applicant. Transfer them first.");
+    public static readonly Refusal AttestationFields = new("attestation.fields", "请填写一家银行（最多 40 个字）和一项用途（最多 100 个字）；有效期 1 到 90 天。", "Name one bank (up to 40 characters) and one purpose (up to 100). It is valid for 1 to 90 days.", 400);
+    public static readonly Refusal AttestationSecretary = new("attestation.secretary", "证明要由这个党组织的书记同意或撤销；没有书记时由副书记，再由上级。", "The organisation's secretary consents or revokes. Without one it is the deputy, and then the level above.", 403);
+    public static readonly Refusal AttestationContact = new("attestation.contact", "这家企业还没有联系人，请先发联系人链接。", "This enterprise has no contact. Give somebody a link first.");
+    public static readonly Refusal AttestationWaiting = new("attestation.waiting", "同样的证明已经在等对方同意，或者已有 5 份在等。", "The same attestation is already waiting for consent, or five are.");
+    public static readonly Refusal AttestationAnswered = new("attestation.answered", "这份证明已经办过或已失效，请看最新的状态。", "This attestation has been dealt with or has ended. Look at its state now.");
+    public static readonly Refusal AttestationRestored = new("attestation.restored", "这套系统是从备份恢复的，管理员确认之前不能出具证明。", "This hub was restored from a backup. It signs nothing until an operator confirms it.");
 
     /// <summary>All rules, ordered by id. The last field, because the others have to be there first.</summary>
     public static readonly IReadOnlyList<Refusal> All =

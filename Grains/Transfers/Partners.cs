@@ -74,11 +74,18 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
     /// <summary>A link that opens the message at the partner. It follows the #, so no server's log gets it.</summary>
     internal async Task<string> Sign(Partner to, LetterMessage message)
     {
-        var own = await Key();
-        using var key = ECDsa.Create();
-        key.ImportPkcs8PrivateKey(Convert.FromBase64String(own.Secret), out _);
-        var body = Encode(message with { From = IdOf(own.Public), To = to.Id });
-        return $"{to.Url}/org/letter#{body}.{Base64Url.EncodeToString(key.SignData(Encoding.ASCII.GetBytes(body), HashAlgorithmName.SHA256))}";
+        var body = Encode(message with { From = IdOf((await Key()).Public), To = to.Id });
+        return $"{to.Url}/org/letter#{body}.{Base64Url.EncodeToString(await Signature(body))}";
+    }
+
+    /// <summary>Signs a JSON text. That can never pass for a letter, which is signed as base64url.</summary>
+    internal async Task<string> Sign(string json) => Convert.ToBase64String(await Signature(json));
+
+    /// <summary>This installation's public key if the signature is its own; otherwise null.</summary>
+    internal async Task<string?> KeyOf(string json, string signature)
+    {
+        var own = (await Key()).Public;
+        return Verifies(own, json, Convert.FromBase64String(signature)) ? own : null;
     }
 
     /// <summary>Takes a link, or what follows its #.</summary>
@@ -94,12 +101,24 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
             return (Rulebook.LetterStranger, null!, null!);
         }
 
-        using var key = ECDsa.Create();
-        key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(from.PublicKey), out _);
-        var refusal = !key.VerifyData(Encoding.ASCII.GetBytes(body), Base64Url.DecodeFromChars(signature), HashAlgorithmName.SHA256) ? Rulebook.LetterForged
+        var refusal = !Verifies(from.PublicKey, body, Base64Url.DecodeFromChars(signature)) ? Rulebook.LetterForged
             : message.To != IdOf((await Key()).Public) ? Rulebook.LetterElsewhere
             : null;
         return (refusal, from, message);
+    }
+
+    private async Task<byte[]> Signature(string text)
+    {
+        using var key = ECDsa.Create();
+        key.ImportPkcs8PrivateKey(Convert.FromBase64String((await Key()).Secret), out _);
+        return key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256);
+    }
+
+    private static bool Verifies(string publicKey, string text, byte[] signature)
+    {
+        using var key = ECDsa.Create();
+        key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(publicKey), out _);
+        return key.VerifyData(Encoding.UTF8.GetBytes(text), signature, HashAlgorithmName.SHA256);
     }
 
     private async Task<(string Public, string Secret)> Key()

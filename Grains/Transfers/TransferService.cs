@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Grains.Clock;
+using Grains.ContractChanges;
 using Grains.Filings;
 using Grains.Gatherings;
 using Grains.Offices;
@@ -8,6 +9,7 @@ using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
 using Microsoft.Extensions.Options;
+using Storage;
 
 namespace Grains.Transfers;
 
@@ -16,7 +18,7 @@ namespace Grains.Transfers;
 /// decided on, so two who click at once are put in order and neither can be done half. The log gets ids and outcomes.
 /// </summary>
 public sealed class TransferService(
-    CommandRunner commands, TransferQueries queries, IOrganisationStore organisation, OfficeService offices, FilingPost post,
+    CommandRunner commands, HubDatabase database, TransferQueries queries, IOrganisationStore organisation, OfficeService offices, FilingPost post,
     IOptions<TransferOptions> options, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
 {
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
@@ -145,6 +147,8 @@ public sealed class TransferService(
         var changes = (await Rules(it, now)).Decide(by, asked);
         return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
             : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? Rulebook.PocketSoon
+            // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
+            : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work ? changes.Then(await ContractHold.Ask(database, it.Member, otherCause: false))
             : changes;
     });
 

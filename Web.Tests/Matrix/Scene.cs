@@ -107,6 +107,10 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
         }
 
         await AssessmentScene.SetAsync(hub, Speaks);
+        if (row is null || ContactScene.IsOf(row))
+        {
+            await ContactScene.SetAsync(hub);
+        }
 
         // A room takes a dozen commands, so it is there only where the row asks for one.
         var room = Speaks("/gatherings") || Speaks("/media") || Speaks("/papers") || row?.Contains(' ', StringComparison.Ordinal) == false

@@ -6,6 +6,7 @@ using Grains.Corrections;
 using Grains.Development;
 using Grains.Duties;
 using Grains.Elections;
+using Grains.EnterpriseContacts;
 using Grains.Inbox;
 using Grains.Lessons;
 using Grains.Offices;
@@ -35,6 +36,7 @@ public sealed class NoticeRoutes : IRoutes
 public sealed class OwnNotices(
     NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
     Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TaskReminders tasks, BranchAuditQueries audits,
+    ContactNotices contacts,
     LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
@@ -63,6 +65,8 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Training, $"{it.Subject}/{it.Kind}", "", "", it.At) { Title = it.Title, Training = it.Kind }),
+            .. (await contacts.Of(member, since, cancellation)).Select(static it =>
+                new NoticeView(NoticeKind.Contact, $"{it.Id}/{it.News}", "", "", it.At) { Title = it.Title, Contact = it.News }),
             .. (await admissions.Decided(member, since)).Select(static it =>
                 new NoticeView(it.State == AdmissionState.Approved ? NoticeKind.Approved : NoticeKind.NotApproved, it.Id, "", it.NodeName, it.DecidedAt!.Value)),
             .. (await tasks.Of(member, since, cancellation)).Select(static it =>
@@ -173,6 +177,8 @@ public enum NoticeKind
     Moved,
     /// <summary>News about a class, a certificate or a visit to a training base.</summary>
     Training,
+    /// <summary>News about a contract change, a selection or an attestation.</summary>
+    Contact,
     /// <summary>News about an election or an evaluation.</summary>
     Election,
     /// <summary>The member's transfer came to an end, or a paper of it is wanted anew.</summary>
@@ -211,6 +217,9 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
 
     /// <summary>What a training notice says.</summary>
     public TrainingNoticeKind? Training { get; init; }
+
+    /// <summary>What a notice about a contract change, a selection or an attestation says.</summary>
+    public ContactNews? Contact { get; init; }
 
     /// <summary>What a notice about an election or evaluation says.</summary>
     public ElectionNews? Election { get; init; }

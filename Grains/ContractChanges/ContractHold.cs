@@ -1,0 +1,26 @@
+using Grains.Rules;
+using Storage;
+
+namespace Grains.ContractChanges;
+
+/// <summary>
+/// While a filing is unanswered, the hub does not end the secretary's post or declaration because of it. The deadline does not
+/// lift the hold: whoever may end the post may also answer, and no clock decides about a post.
+/// </summary>
+internal static class ContractHold
+{
+    /// <summary>What a command that ends the member's post or declaration begins with: a refusal, or the proof that nothing was filed meanwhile.</summary>
+    /// <param name="otherCause">The officer states that the end has nothing to do with the contract. That goes on record.</param>
+    public static async Task<Changes> Ask(HubDatabase database, string? member, bool otherCause)
+    {
+        if (member is null)
+        {
+            return new Changes();
+        }
+
+        Sql open = $"select id from contract_filing where member = {member} and state = 'Open'";
+        return await database.First<string>(open) is not { } filing ? new Changes().Must($"update member set version = version where id = {member} and not exists ({open})")
+            : otherCause ? new Changes().Audit(ContractActions.OtherCause, member, filing)
+            : Rulebook.ContractHold;
+    }
+}
