@@ -57,6 +57,7 @@ internal static class DemoTenant
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(database, registered.Node, absent: signIns[2].Number);
+        await new DemoContacts(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await DemoStudy.PublishAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoRecords.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());

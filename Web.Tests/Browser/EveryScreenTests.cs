@@ -22,6 +22,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/org/coverage", "/org/instructors", "/org/visits", "/org/coverage-policy", "/org/grid-card/b-demogrid00000000000000",
         "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
         "/org/assessment", "/org/criteria", "/org/audits", "/org/audits/ba-demo", "/org/tasks", "/org/tasks/tb-demo", "/org/files",
+        "/org/contracts", "/org/attestations", "/org/selections", "/org/selections/sl-demo",
         "/org/elections", "/org/approvals", "/elections/el-demo-above",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
@@ -36,7 +37,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password", "/forgot", "/accessibility",
         $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",
         "/elections", "/elections/el-demo", "/posts/pe-demo-vote", "/evaluations/ev-demo-grades",
-        "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
+        "/selections", "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
     ];
 
     [Fact]

@@ -14,6 +14,7 @@ const words: typeof zh = {
     duesBases: 'Bases of dues',
     inbox: 'Inboxes and the log of messages',
     reading: 'Records of reading and quizzes',
+    applications: 'Applications of those not chosen as secretary',
   },
   notes: {
     sessions: 'Counted from the day they expire.',
@@ -25,6 +26,7 @@ const words: typeof zh = {
     duesBases: 'Counted from their last use. Set in the rules for dues.',
     inbox: 'The records of codes are kept for one day.',
     reading: "Each month's totals stay.",
+    applications: 'Counted from the answer or the withdrawal.',
   },
   days: '{n} d',
   months: '{n} months',

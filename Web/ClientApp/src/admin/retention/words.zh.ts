@@ -12,6 +12,7 @@ export default {
     duesBases: '党费基数',
     inbox: '收件箱和提醒记录',
     reading: '阅读和答题记录',
+    applications: '没有选上的人的报名材料',
   },
   notes: {
     sessions: '从过期那天算起。',
@@ -22,6 +23,7 @@ export default {
     duesBases: '从停用那天算起。期限在党费规则里设定。',
     inbox: '验证码的记录只保留一天。',
     reading: '每月的合计不删除。',
+    applications: '从答复或退出那天算起。',
   },
   days: '{n} 天',
   months: '{n} 个月',

@@ -52,6 +52,12 @@ async function send(requestId: string) {
 
 <template>
   <StepForm v-if="!ordering" :label="t('elections.toOrder')" testid="election-order" :run="order">
+    <template v-if="view.selected.length">
+      <h2>{{ t('elections.selected') }}</h2>
+      <ul class="row" data-testid="selected">
+        <li v-for="it in view.selected" :key="it" class="tag">{{ it }}</li>
+      </ul>
+    </template>
     <template v-if="view.suggested.length">
       <h2>{{ t('elections.suggested') }}</h2>
       <ul class="row" data-testid="suggested">

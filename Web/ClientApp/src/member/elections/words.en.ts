@@ -40,6 +40,7 @@ const words: typeof zh = {
     'The committee sees the names, but not who suggested them. You can change yours until the list is sent for consent.',
   youSuggested: 'You suggested: {names}',
   ownSuggestions: 'My own suggestions',
+  selected: 'Selected to stand for secretary',
   suggested: 'Suggested by members',
   pick: '{role}: at least {n} candidate | {role}: at least {n} candidates',
   short: '{role}: choose {n} more',

@@ -36,6 +36,7 @@ export default {
   suggestLine: '委员会只看到人选和推荐人数，看不到是谁推荐的。报批前可以改。',
   youSuggested: '你推荐了：{names}',
   ownSuggestions: '我的推荐',
+  selected: '经双荐双考双选产生的书记候选人',
   suggested: '党员推荐的人选',
   pick: '{role}候选人（至少 {n} 人）',
   short: '{role}候选人还差 {n} 人',

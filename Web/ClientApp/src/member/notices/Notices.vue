@@ -69,6 +69,7 @@ const links: typeof paths = {
   taskOverdue: bookPath,
   taskAbove: bookPath,
   branchAudit: (it) => `/org/audits/${it.id}`,
+  contact: (it) => ({ cf: '/org/contracts', at: '/org/attestations' })[it.id.slice(0, 2)] ?? '/selections',
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',
 }
@@ -100,6 +101,7 @@ useLiveRead(
     'election-news',
     'life',
     'desk',
+    'contact',
   ],
   () => void load(),
 )
@@ -118,6 +120,7 @@ function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
     return t(`notices.message.${it.verdict ?? 'hidden'}`, { title: it.title, why: it.why })
   if (it.training) return t(`notices.training.${it.training}`, { title: it.title })
+  if (it.contact) return t(`notices.contact.${it.contact}`, { title: it.title })
   if (it.election) return t(`notices.election.${it.election}`)
   if (it.kind === 'code') return t('notices.newCode', { name: it.name || t('notices.operator') })
   if (it.kind === 'reset') return t('notices.reset')

@@ -6,6 +6,7 @@ import type { DeclareMember } from '@/shared/api/schema'
 import type { Category } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import OtherCause from '@/officer/contacts/OtherCause.vue'
 import PersonForm from './PersonForm.vue'
 
 /** Whom the enterprise has declared. */
@@ -15,11 +16,13 @@ const CATEGORIES: readonly Category[] = ['full', 'probationary', 'disciplined', 
 const { t, term, count } = useFormat()
 const adding = ref(false)
 const leaving = ref<Declaration>()
+const otherCause = ref(false)
 const add = (person: DeclareMember) => changeEnterprise(props.page.enterprise.id, 'declare', person)
 const withdraw = () =>
   changeEnterprise(props.page.enterprise.id, 'withdraw', {
     requestId: requestId(),
     id: leaving.value?.id,
+    otherCause: otherCause.value,
   }).then(() => emit('done'))
 </script>
 
@@ -74,6 +77,8 @@ const withdraw = () =>
       :confirm="t('enterprise.declared.withdraw')"
       :run="withdraw"
       @close="leaving = undefined"
-    />
+    >
+      <OtherCause v-model="otherCause" />
+    </ConfirmSheet>
   </section>
 </template>

@@ -10,6 +10,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
+import ContactCard from '@/officer/contacts/ContactCard.vue'
 import Care from '@/officer/coverage/Care.vue'
 import Declared from './Declared.vue'
 import EndSheet from './EndSheet.vue'
@@ -99,6 +100,7 @@ const unseat = () => changeEnterprise(props.id, 'end-seat', { requestId: request
       <SuggestionCard :page="page" @done="founded" />
       <Care :page="page" @changed="load" />
       <Declared v-if="page.mayName" :page="page" @done="load" />
+      <ContactCard v-if="page.mayName" :id="id" :key="id" />
       <section class="card stack">
         <h2>{{ t('enterprise.seat.title') }}</h2>
         <p class="small quiet">{{ t('enterprise.seat.lead') }}</p>

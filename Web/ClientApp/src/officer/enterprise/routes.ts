@@ -14,7 +14,7 @@ export default [
         zh: ['企业登记', '申报党员、组建建议、企业席位'],
         en: ['Enterprises', 'Declared members, what the rules suggest, seats'],
       },
-      words: ['tree', 'coverage'],
+      words: ['tree', 'coverage', 'contacts', 'selections', 'study'],
     },
   },
 ] satisfies RouteRecordRaw[]

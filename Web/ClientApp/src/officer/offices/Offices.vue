@@ -10,6 +10,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
+import OtherCause from '@/officer/contacts/OtherCause.vue'
 import AppointSheet from './AppointSheet.vue'
 import NodePicker from './NodePicker.vue'
 import VotePolicy from './VotePolicy.vue'
@@ -54,9 +55,16 @@ const until = (it: OfficeLine) =>
   it.until ? t('rights.until', { day: date(it.until) }) : t('rights.noUntil')
 const mayEnd = (line: OfficeLine) =>
   line.member === session.me?.member || !!offices.value?.may.includes(line.role)
+const otherCause = ref(false)
 const end = async (reason: string) => {
   const { line, request } = ending.value!
-  await endOffice(line.node, { requestId: request, member: line.member, role: line.role, reason })
+  await endOffice(line.node, {
+    requestId: request,
+    member: line.member,
+    role: line.role,
+    reason,
+    otherCause: otherCause.value,
+  })
   open.value = undefined
   await load()
 }
@@ -169,7 +177,9 @@ const end = async (reason: string) => {
       :confirm="t('offices.confirm')"
       :run="end"
       @close="ending = undefined"
-    />
+    >
+      <OtherCause v-model="otherCause" />
+    </ConfirmSheet>
   </div>
 </template>
 

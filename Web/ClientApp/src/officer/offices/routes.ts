@@ -6,7 +6,7 @@ export default [
     name: 'org-offices',
     component: () => import('./Offices.vue'),
     meta: {
-      words: ['rights', 'find'],
+      words: ['rights', 'find', 'contacts'],
       officer: true,
       tile: {
         order: 70,

@@ -177,6 +177,33 @@ const words: typeof zh = {
     act: 'Review',
     line: '',
   },
+  contract: {
+    one: "A change to the secretary's contract at {title} needs your answer",
+    many: '{n} contract changes need your answer',
+    act: 'Answer',
+    line: '',
+  },
+  attestation: {
+    one: 'An attestation for {title} needs your consent',
+    many: '{n} attestations need your consent',
+    act: 'Review',
+    line: '',
+  },
+  selection: {
+    one: 'Applications for "{title}" have closed',
+    many: '{n} selections wait for you',
+    act: 'Continue',
+    line: '',
+    chosen: {
+      one: 'The person chosen for "{title}" is not yet in place',
+    },
+  },
+  scoreDispute: {
+    one: 'A score in "{title}" is disputed',
+    many: '{n} scores of candidates are disputed',
+    act: 'Answer',
+    line: '',
+  },
   suggestion: {
     one: 'A suggestion from {title} needs your answer',
     many: '{n} suggestions need your answer',

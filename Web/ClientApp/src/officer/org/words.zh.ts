@@ -139,6 +139,33 @@ export default {
   },
   census: { one: '“{title}”正在摸排', many: '{n} 次摸排正在进行', act: '看进度', line: '' },
   lesson: { one: '微党课“{title}”等你审核', many: '{n} 节微党课等你审核', act: '去审核', line: '' },
+  contract: {
+    one: '{title}书记的合同变动等你答复',
+    many: '{n} 项合同变动备案等你答复',
+    act: '去答复',
+    line: '',
+  },
+  attestation: {
+    one: '{title}的党建证明等你同意',
+    many: '{n} 份党建证明等你同意',
+    act: '查看',
+    line: '',
+  },
+  selection: {
+    one: '“{title}”报名已截止，等你选拔',
+    many: '{n} 项书记选聘等你办',
+    act: '办理',
+    line: '',
+    chosen: {
+      one: '“{title}”的人选等你办手续',
+    },
+  },
+  scoreDispute: {
+    one: '“{title}”有一个分数被提出有误',
+    many: '{n} 个选聘分数被提出有误',
+    act: '去答复',
+    line: '',
+  },
   suggestion: { one: '{title}的建议等你办理', many: '{n} 条建议等你办理', act: '去答复', line: '' },
   chat: {
     one: '{title}的群聊有一条消息等你处理',

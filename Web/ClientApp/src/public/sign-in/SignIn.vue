@@ -143,6 +143,7 @@ onUnmounted(() => clearInterval(timer))
           {{ $t('signIn.large') }}
         </button>
         <a href="tel:12388">{{ $t('signIn.report') }}</a>
+        <RouterLink to="/selections">{{ $t('signIn.vacancies') }}</RouterLink>
         <RouterLink to="/accessibility">{{ $t('signIn.access') }}</RouterLink>
         <button type="button" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">
           {{ prefs.locale === 'zh' ? 'English' : '中文' }}

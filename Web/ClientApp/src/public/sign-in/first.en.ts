@@ -14,6 +14,7 @@ const words: typeof zh = {
   submit: 'Sign in',
   wait: 'Try again in {n} s',
   forgot: 'Forgot your password?',
+  vacancies: 'Vacancies',
   declare: 'No organisation yet? Register yourself',
   report: 'Report: 12388',
   large: 'Large type',

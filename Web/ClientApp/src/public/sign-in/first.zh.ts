@@ -12,6 +12,7 @@ export default {
   submit: '登录',
   wait: '请在 {n} 秒后再试',
   forgot: '忘记密码',
+  vacancies: '书记选聘',
   declare: '还没有组织关系？先申报',
   report: '举报 12388',
   large: '大字',

@@ -12,6 +12,7 @@ import { useSession } from './session'
 const KINDS = [
   'card',
   'census',
+  'contact',
   'correction',
   'plan',
   'declarations',

@@ -1,0 +1,9 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  {
+    path: '/selections',
+    component: () => import('./Vacancies.vue'),
+    meta: { open: true, link: { order: 23, zh: '书记选聘', en: 'Vacancies' } },
+  },
+] satisfies RouteRecordRaw[]

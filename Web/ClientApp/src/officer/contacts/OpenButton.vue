@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { useRouter } from 'vue-router'
+import TextField from '@/member/dues/TextField.vue'
+import ActButton from '@/member/selections/ActButton.vue'
+import TextArea from '@/member/selections/TextArea.vue'
+import Questions from '@/officer/study/Questions.vue'
+import { post } from '@/shared/api/http'
+import type { QuizQuestion } from '@/shared/api/schema'
+import DayField from './DayField.vue'
+import { inDays } from './days'
+
+/** Puts the post of an enterprise's secretary on the public page. */
+const props = defineProps<{ enterprise: string }>()
+const router = useRouter()
+const form = reactive({ title: '', text: '', lastDay: inDays(10), questions: [] as QuizQuestion[] })
+
+async function open(requestId: string) {
+  const { id } = await post('/api/selections', { ...form, requestId, enterprise: props.enterprise })
+  await router.push(`/org/selections/${id}`)
+}
+</script>
+
+<template>
+  <ActButton
+    :label="$t('contacts.selections.open')"
+    :confirm="$t('contacts.selections.publish')"
+    testid="select"
+    :run="open"
+  >
+    <TextField v-model="form.title" :label="$t('contacts.selections.post')" data-testid="post" />
+    <TextArea v-model="form.text" :label="$t('contacts.selections.text')" />
+    <DayField v-model="form.lastDay" :label="$t('contacts.selections.lastDay')" :from="10" :to="180" />
+    <Questions v-model="form.questions" :title="$t('contacts.selections.questions')" :most="50" />
+    <p class="small quiet">{{ $t('contacts.selections.questionsHint') }}</p>
+  </ActButton>
+</template>
