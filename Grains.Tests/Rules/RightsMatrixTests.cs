@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Grains.Absences;
 using Grains.Assessments;
+using Grains.Attestations;
 using Grains.Branches;
 using Grains.Bulletins;
 using Grains.Cards;
@@ -9,6 +10,7 @@ using Grains.Censuses;
 using Grains.Clubs;
 using Grains.Commands;
 using Grains.Consultations;
+using Grains.ContractChanges;
 using Grains.Corrections;
 using Grains.Coverage;
 using Grains.Declarations;
@@ -17,6 +19,7 @@ using Grains.Development;
 using Grains.Dues;
 using Grains.Duties;
 using Grains.Elections;
+using Grains.EnterpriseContacts;
 using Grains.Enterprises;
 using Grains.Evaluations;
 using Grains.Funds;
@@ -35,6 +38,7 @@ using Grains.Reports;
 using Grains.Results;
 using Grains.Rules;
 using Grains.SecretaryFiles;
+using Grains.Selections;
 using Grains.Settings;
 using Grains.Study;
 using Grains.Study.Platforms;
@@ -166,6 +170,16 @@ public sealed class RightsMatrixTests
         .. Of("anyone; a member whose relation is not registered here", typeof(Declare)),
         .. Of("Personnel of the desk and of the branch", typeof(AcceptDeclaration)),
         .. Of("Personnel of the desk", typeof(AnswerDeclaration)),
+        .. Of("Personnel of the covering node", typeof(GiveContactLink), typeof(RevokeContactLink)),
+        .. Of("the root's secretary", typeof(SetContactPolicy)),
+        .. Of("the contact's link", typeof(FileContract), typeof(ChooseCandidate)),
+        .. Of("a secretary", typeof(FileOwnContract)),
+        .. Of("Superior, and not about oneself", typeof(AnswerContract), typeof(OpenSelection), typeof(NameExaminer), typeof(AnswerScoreDispute), typeof(DecideCandidate),
+            typeof(EndSelection), typeof(InstallChosen)),
+        .. Of("an examiner; for a test on paper, Superior", typeof(GiveScore)),
+        .. Of("anyone; to recommend, Personnel", typeof(EnterSelection)),
+        .. Of("the candidate, by link or as a member", typeof(TakeCandidateStep)),
+        .. Of("the contact's link, or whoever acts as secretary", typeof(AskAttestation), typeof(AttestationStep)),
         .. Of("one's own", typeof(SetPrivacy)),
         .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
         .. Of("Lead", "IGatheringGrain.Sign"),
