@@ -22,7 +22,6 @@ internal static class PicturesCommand
             "/org/offices", "/org/development", "/org/declarations", "/org/corrections", "/org/import", "/org/export", "/org/audit", "/org/virtual"]),
         (6, ["/org/assessment", "/org/criteria", "/org/audits/ba-demo", "/org/tasks/tb-demo", "/org/files",
             "/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
-        (6, ["/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/operate"]),
         (6, ["/org/contracts", "/org/attestations", "/org/selections/sl-demo", "/selections"]),
     ];
 
