@@ -72,7 +72,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
                 and (a.subject = {member}
                     or exists (select 1 from selection_application c where c.member = {member} and c.selection = a.subject and c.at <= a.at)
                     or a.subject in (select gathering from roster_line where member = {member})
-                    or (a.action in ('duty.look', 'unseen.look', 'people.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
+                    or (a.action in ('duty.look', 'unseen.look', 'members.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
                         and a.subject in (select id from mine))
                     or (a.action = 'transfer.pocket.look' and a.subject in (select id from mine) and exists (
                         select 1 from member m where m.id = {member} and {Transfers.PocketService.WasListed($"a.at")})))
