@@ -115,6 +115,12 @@ public sealed class Letters(
         }, id);
     }
 
+    /// <summary>The number that a newcomer got here in the place of their own. Somebody has to tell it to them.</summary>
+    public Task<string?> NewNumber(string member) => database.First<string>($"""
+        select m.number from member m join transfer t on t.member = m.id join signed_letter l on l.transfer = t.id
+        where m.id = {member} and l.number <> m.number
+        """);
+
     private static bool IsOnItsWay(Transfer it) => it is { Kind: TransferKind.Out, State: TransferState.InTransit };
 
     // The same letter makes the same case, however often it is shown.

@@ -30,9 +30,8 @@ public sealed class CodeTests(HubServer hub) : IAsyncLifetime
         using var officer = await hub.CallAsync(Tenant.Officer);
         using var above = await hub.CallAsync(Tenant.OfficerAbove);
         using var thief = hub.Anonymous();
-        var given = (await officer.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json;
-        var code = given.GetProperty("code").GetString()!;
-        await thief.SignInAsync(given.GetProperty("number").GetString()!, code);
+        var code = (await officer.PostAsync($"/api/members/{person.Id}/code")).Expect(HttpStatusCode.OK).Json.GetProperty("code").GetString()!;
+        await thief.SignInAsync(person.Number, code);
         (await thief.PostAsync("/api/password", $$"""{"current":"{{code}}","next":"{{Chosen}}"}""")).Expect(HttpStatusCode.NoContent);
         using var program = await thief.ProgramAsync("read");
         var key = (await thief.PostAsync("/api/me/factors/app/offer")).Expect(HttpStatusCode.OK).Json.GetProperty("key").GetString()!;

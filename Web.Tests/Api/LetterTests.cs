@@ -75,6 +75,7 @@ public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTes
         Assert.True(member != there.Id && number != shared);
 
         await AdvanceAsync(Target, Tenant.Officer, arrival, "targetCommitteeReceived");
+        Assert.Equal(number, (await PostAsync(Target, Tenant.Officer, $"/api/members/{member}/code", new { })).Json.GetProperty("number").GetString());
         await ReturnAsync(Source, Tenant.OfficerAbove, id);
         await Database(Source).Execute($"update member set number = {moves.Number} where id = {moves.Id}");
         var (again, _) = await IssueAsync(moves);

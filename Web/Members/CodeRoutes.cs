@@ -1,7 +1,7 @@
 using Grains.Accounts;
-using Grains.Members;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -15,7 +15,7 @@ public sealed class CodeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);
 
     private static async Task<Answer<CodeView>> Give(
-        string id, Acting by, IOrganisationStore organisation, MemberQueries members, SessionEnds ends, CancellationToken cancellation)
+        string id, Acting by, IOrganisationStore organisation, Letters letters, SessionEnds ends, CancellationToken cancellation)
     {
         if (await organisation.Actor(id, cancellation) is not { } member)
         {
@@ -29,13 +29,13 @@ public sealed class CodeRoutes : IRoutes
 
         var code = InitialCode.Create();
         await ends.ResetAsync(member.Member, InitialCode.Hash(code), by.Actor.Member);
-        return Answers.Ok(new CodeView(code, (await members.Profile(id, cancellation))!.Number));
+        return Answers.Ok(new CodeView(code, await letters.NewNumber(id)));
     }
 }
 
 /// <summary>The code, shown this once: the hub keeps only its hash.</summary>
-/// <param name="Number">To sign in with. A newcomer from another installation may have got a new one.</param>
-public sealed record CodeView(string Code, string Number)
+/// <param name="Number">Only for a newcomer from another installation who got a new number here.</param>
+public sealed record CodeView(string Code, string? Number)
 {
     public override string ToString() => nameof(CodeView);
 }

@@ -18,7 +18,7 @@ const { t, term } = useFormat()
 const file = shallowRef<DevelopmentFile>()
 const refusal = ref<Refusal>()
 const asking = ref(false)
-const given = shallowRef<{ code: string; number: string }>()
+const given = shallowRef<{ code: string; number?: string }>()
 
 const give = async () => {
   given.value = await giveCode(props.person.member)
@@ -65,7 +65,7 @@ onMounted(async () => {
     <p class="code" data-testid="code">
       <span v-for="part in given.code.split('-')" :key="part">{{ part }}</span>
     </p>
-    <p>{{ t('members.code.number', { number: spaced(given.number) }) }}</p>
+    <p v-if="given.number">{{ t('members.code.number', { number: spaced(given.number) }) }}</p>
     <p>{{ t('members.code.read') }}</p>
     <p class="quiet">{{ t('members.code.once') }}</p>
     <button type="button" class="button primary wide" data-testid="code-done" @click="given = undefined">

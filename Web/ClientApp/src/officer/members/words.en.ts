@@ -43,7 +43,7 @@ const words: typeof zh = {
       'The old password stops working and every device of the member is signed out. Their phone has to be verified again. The member is told, and the audit says who did it.',
     give: 'Issue the code',
     of: 'Sign-in code of {name}',
-    number: 'Registration number: {number}',
+    number: 'Their old registration number is taken here. Tell them the new one too: {number}.',
     read: 'Read it out group by group. Capitals do not matter. It never contains the letters I, L, O or U: a circle is the digit 0, a stroke is the digit 1.',
     once: 'It is shown only once and is valid for 7 days. The member signs in with it in place of the password, and then sets a new password.',
     done: 'The member has it',
