@@ -91,7 +91,7 @@ public abstract partial class AssessmentSuite(GrainsOverStorage hub) : IAsyncLif
             """);
     }
 
-    private Task GiveStarsAsync(int stars) => hub.Database.Execute(AssessmentService.Starred(_branch.Id, 1, stars, Last.Previous, null, _above.Member, Now.AddYears(-1)));
+    private Task<int> GiveStarsAsync(int stars) => hub.Database.Execute(AssessmentService.Starred(_branch.Id, 1, stars, Last.Previous, null, _above.Member, Now.AddYears(-1)));
 
     private Task<int> StarsAsync() => Get<StarQueries>().Of(_branch.Id);
 }

@@ -52,7 +52,7 @@ public sealed class UnseenRoutes : IRoutes
         var line = await queries.One(member, clock.Now());
         return new OwnLifeView(
             await queries.LastPresent(by), line, line is null ? [] : await queries.Missed(line),
-            (await gatherings.OfMember(member, GatheringScope.Planned)).MinBy(static it => it.Charter.OpensAt)?.Charter.Id,
+            (await gatherings.OfMember(member, GatheringScope.Planned, cancellation: cancellation)).MinBy(static it => it.Charter.OpensAt)?.Charter.Id,
             await duties.Talks(member, cancellation), await duties.Reviews(member));
     }
 }
