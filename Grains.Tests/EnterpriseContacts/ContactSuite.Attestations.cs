@@ -59,7 +59,7 @@ public abstract partial class ContactSuite
         hub.Clock.Advance(quarter.Ends(Get<HubCalendar>()).AddDays(1) - hub.Clock.GetUtcNow());
         var opened = quarter.Begins(Get<HubCalendar>()).AddDays(5);
         Task Stars(int version, int stars) =>
-            hub.Database.Execute($"insert into star (node, version, stars, period, decided_by, at) values ({_branch.Id}, {version}, {stars}, '2026-H1', {_head.Member}, 0)");
+            hub.Database.Execute($"insert into star (node, version, stars, period, set_by, at) values ({_branch.Id}, {version}, {stars}, '2026-H1', {_head.Member}, 0)");
         await Stars(1, 4);
         await hub.Database.Execute($"""
             insert into held (gathering, node, host, kind, opened_at, closed_at, signed, valid, duties, expected, present, tallied)
