@@ -59,7 +59,7 @@ public abstract partial class RecordsSuite
         Assert.Equal(Rulebook.ReportChanged, await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" }));
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
-        Assert.Equal(Rulebook.ReportSent, await reports.Send(_people.Officer, form, _people.Branch.Id, asked));
+        Assert.Equal(Rulebook.ReportSent.After("林岚"), await reports.Send(_people.Officer, form, _people.Branch.Id, asked));
         Assert.Equal("林岚", (await reports.Read(_people.Officer, form, _people.Branch.Id))!.SentBy);
     }
 

@@ -118,9 +118,13 @@ public sealed class DutyYears(
         var minutes = last is var (opened, closes, _) ? (int)Math.Round((closes - opened).TotalMinutes) : UsualMinutes;
         var agenda = kind.OfferedAgenda();
         var isNamed = duty == DutyIds.SecretaryLesson || Serving.Named(Hosted.Branch, kind, agenda.Select(static it => it.Title), [rule]).Length > 0 || duty == DutyIds.GroupMeeting;
+        minutes = Math.Clamp(minutes, versions.On(today).ShortestMinutes, (int)RoomLimits.LongestLength.TotalMinutes);
+        // Where the hour is taken, this one follows.
+        var opens = (await plans.Of([(node.Id, node.Path)], versions, now)).Aggregate(
+            AsBefore.Propose(last?.OpensAt, period, now, workingDays), (at, other) => at < other.ClosedAt && at?.AddMinutes(minutes) > other.OpenedAt ? other.ClosedAt : at);
         return new DutyProposal(
-            host, name, kind, $"{today.Year}年{(rule.Cycle == Cycle.Month ? $"{today.Month}月" : "")}{rule.Zh}", AsBefore.Propose(last?.OpensAt, period, now, workingDays),
-            Math.Clamp(minutes, versions.On(today).ShortestMinutes, (int)RoomLimits.LongestLength.TotalMinutes), last?.Place ?? "",
+            host, name, kind, $"{today.Year}年{(rule.Cycle == Cycle.Month ? $"{today.Month}月" : "")}{rule.Zh}", opens < period.Ends(calendar) ? opens : null,
+            minutes, last?.Place ?? "",
             isNamed ? agenda : [.. agenda, new AgendaItem(rule.Zh)], last?.OpensAt, period.Last);
     }
 

@@ -71,6 +71,12 @@ public sealed class Summoning(
     public async Task<Refusal?> Ask(Actor by, NodeRow node, GatheringType type) =>
         Ask(by, node, type, type.IsCommittee() ? (await Committee(node.Id)).Length : 0);
 
+    /// <summary>Refuses a meeting that another officer has planned already.</summary>
+    public async Task<Refusal?> AskTwin(GatheringCharter charter) => charter.OpensAt > charter.SummonedAt && await database.First<string>($"""
+        select summoner_name from gathering
+        where node_path = {charter.NodePath} and opens_at = {charter.OpensAt} and type = {charter.Type} and state = 'Planned' and summoner <> {charter.Summoner}
+        """) is { } first ? Rulebook.GatheringTwice.After(first) : null;
+
     public async Task<MeetingOffer> Offer(Actor by, NodeRow node)
     {
         var committee = await Committee(node.Id);

@@ -53,6 +53,6 @@ public static partial class QuestionRules
     [GeneratedRegex(@"为什么|为何|原因|如何|怎[么样]|建议|打算|困难|\bwhy\b|\breason|\bsuggest|\bimprove", RegexOptions.IgnoreCase)]
     private static partial Regex Opinion();
 
-    [GeneratedRegex(@"照片|图片|截图|拍照|视频|笔记|记录本|手抄|佐证|留痕|\b(photo|picture|screenshot|notebook)|\bnotes\b|\bproof\b", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"照片|相片|合影|影像|图片|截图|拍照|视频|笔记|记录本|手抄|佐证|留痕|\b(photo|picture|screenshot|notebook)|\bnotes\b|\bproof\b", RegexOptions.IgnoreCase)]
     private static partial Regex Proof();
 }

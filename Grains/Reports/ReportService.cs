@@ -33,12 +33,12 @@ public sealed class ReportService(CommandRunner commands, HubDatabase database, 
 
     public Task<Refusal?> Send(Actor by, string id, string branch, SendReport asked) => commands.Run(by.Member, asked.RequestId, $"report {id} {branch}", async now =>
     {
-        if (await Find(by, id, branch) is not var (form, node, sentAt, _))
+        if (await Find(by, id, branch) is not var (form, node, sentAt, sentBy))
         {
             return Rulebook.NotFound;
         }
 
-        if ((sentAt is not null ? Rulebook.ReportSent : !await Speaks(by, branch) ? Rulebook.ReportOwn : null) is { } refusal)
+        if ((sentAt is not null ? Rulebook.ReportSent.After(sentBy) : !await Speaks(by, branch) ? Rulebook.ReportOwn : null) is { } refusal)
         {
             return refusal;
         }

@@ -2,7 +2,7 @@ namespace Grains.Rules;
 
 /// <summary>
 /// Why a command was refused: a stable rule id a client may branch on, and one plain sentence in each language
-/// that it may show as it stands. Never holds a name, a number or any other personal datum.
+/// that it may show as it stands. Holds no personal datum, except the name that <see cref="After"/> adds.
 /// </summary>
 /// <param name="Status">Of the HTTP answer.</param>
 [GenerateSerializer, Immutable, Alias("refusal")]
@@ -10,4 +10,8 @@ public sealed record Refusal(
     [property: Id(0)] string Rule,
     [property: Id(1)] string Zh,
     [property: Id(2)] string En,
-    [property: Id(3)] int Status = 409);
+    [property: Id(3)] int Status = 409)
+{
+    /// <summary>For the second of two officers who did the same thing.</summary>
+    public Refusal After(string? first) => first is null ? this : this with { Zh = $"{Zh}先办理的是{first}。", En = $"{En} {first} was first." };
+}

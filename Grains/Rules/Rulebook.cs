@@ -705,6 +705,7 @@ public static class Rulebook
     public static readonly Refusal DutyNotNamed = new("duty.not-named", "只能计为会议类型、主题、议程或记录里写到的任务。", "A gathering serves only the duties that its kind, topic, agenda or notes name.", 400);
     public static readonly Refusal DutyKind = new("duty.kind", "只能改为应到人员相同、你有权召集的类型；有表决的会议和在线开的生活会不能改。", "The kind can change only to one that expects the same people and that you may call. A meeting with votes keeps its kind, and so does a life meeting held in Hub.", 400);
     public static readonly Refusal DutyNoGathering = new("duty.no-gathering", "这项任务现在不需要安排会议。", "This duty needs no gathering to be planned now.");
+    public static readonly Refusal GatheringTwice = new("gathering.twice", "这个时间已经有一场同类的会议。", "There already is a meeting of this kind at that time.");
     public static readonly Refusal DutyNotMissed = new("duty.not-missed", "只有未完成的任务才需要说明原因。", "Only a missed duty takes a reason.");
     public static readonly Refusal DutyReasonGiven = new("duty.reason-given", "已经有人先说明了原因，页面上写着是谁。", "Somebody has given a reason first. The page says who.");
     public static readonly Refusal DutySelf = new("duty.self", "关于你自己的记录，要由别人来记。", "Somebody else has to record what is about you.", 403);
@@ -804,6 +805,7 @@ public static class Rulebook
     public static readonly Refusal DebriefEarly = new("debrief.early", "述职报告在 12 月 1 日起草。", "The debrief is drafted on 1 December.");
     public static readonly Refusal FileOwnOnly = new("secretary-file.own-only", "只有本人可以这样做。", "Only the person whose file this is can do that.", 403);
     public static readonly Refusal ObjectionOpen = new("secretary-file.objection", "这个数字已经报过有误，正在等答复。", "You have already objected to this figure, and the answer is still to come.");
+    public static readonly Refusal ObjectionAtRoot = new("secretary-file.root", "你的上级党组织不在本系统内，请直接向上级反映。", "The level above you isn't in this hub. Please take it up with them directly.");
     public static readonly Refusal ObjectionEntered = new("secretary-file.entered", "这个数字有你录入的内容，须由别人答复。", "You entered part of this figure, so somebody else has to answer.", 403);
 
     // Enterprise contacts

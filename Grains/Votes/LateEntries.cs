@@ -63,10 +63,21 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             return Rulebook.LatePeople;
         }
 
+        Sql twin = $"""
+            select t.summoner_name from gathering t join late_entry l on l.gathering = t.id
+            where t.node_path = {place.Path} and t.type = {asked.Type} and t.summoner <> {by.Member}
+                and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closes_at > {charter.OpensAt}
+            """;
+        if (await database.First<string>(twin) is { } first)
+        {
+            return Rulebook.GatheringTwice.After(first);
+        }
+
         var room = Closed(charter, asked, roster, present);
         Excuse[] excuses = [.. excused.Select(member => new Excuse(member, Excuse.NoReason, by.Member, now))];
         Array.ForEach(excuses, room.Attendance.Apply);
-        return Store(room, roster, present, excuses).Then(Tell(present.Where(it => it != by.Member), charter)).Audit(VoteActions.EnterLate, charter.Id).Answer(charter.Id);
+        return new Changes().Must($"update node set name = name where id = {node} and not exists ({twin})")
+            .Then(Store(room, roster, present, excuses)).Then(Tell(present.Where(it => it != by.Member), charter)).Audit(VoteActions.EnterLate, charter.Id).Answer(charter.Id);
     });
 
     /// <summary>The entries since then that list the member as present, unless they made them themselves.</summary>

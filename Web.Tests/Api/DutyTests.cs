@@ -39,6 +39,35 @@ public sealed class DutyTests(HubServer hub)
     }
 
     [Fact]
+    public async Task Of_two_officers_who_enter_or_plan_one_meeting_the_second_reads_who_was_first_and_the_next_proposal_follows_it()
+    {
+        var person = await hub.AddSecretaryAsync();
+        using var secretary = await hub.CallAsync(person);
+        using var above = await hub.CallAsync(Tenant.OfficerAbove);
+        var held = hub.Clock.Now().AddHours(-2).ToUnixTimeMilliseconds();
+        (await Enter(secretary)).Expect(HttpStatusCode.OK);
+        Assert.Contains(person.Name, (await Enter(above)).Expect(HttpStatusCode.Conflict, "gathering.twice").Json.ToString(), StringComparison.Ordinal);
+
+        // In the last hours of a year nothing is proposed.
+        var proposed = await Proposed();
+        var opensAt = proposed ?? hub.Clock.Now().AddDays(2).ToUnixTimeMilliseconds();
+        (await Plan(secretary)).Expect(HttpStatusCode.Created);
+        (await Plan(above)).Expect(HttpStatusCode.Conflict, "gathering.twice");
+        Assert.Equal(proposed + 3_600_000, await Proposed());
+
+        Task<Reply> Enter(HubCaller by) => by.PostAsync($"/api/nodes/{person.Node}/late-entries", $$"""
+            {"requestId":"{{Moves.Request()}}","type":"themeDay","topic":"植树","heldAt":{{held}},"minutes":60,"present":["{{person.Id}}"]}
+            """);
+
+        Task<Reply> Plan(HubCaller by) => by.PostAsync("/api/gatherings", $$"""
+            {"id":"{{Moves.NewId("g-")}}","node":"{{person.Node}}","subtree":true,"type":"themeDay","topic":"植树","opensAt":{{opensAt}},"minutes":60}
+            """);
+
+        async Task<long?> Proposed() => (await secretary.GetAsync($"/api/nodes/{person.Node}/duties/proposal?duty=lesson")).Expect(HttpStatusCode.OK).Json
+            .TryGetProperty("opensAt", out var at) ? at.GetInt64() : null;
+    }
+
+    [Fact]
     public async Task A_member_is_told_of_a_talk_can_deny_it_and_sees_who_looked_at_the_lists()
     {
         var person = await hub.AddMemberAsync();

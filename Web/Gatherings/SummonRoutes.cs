@@ -99,6 +99,11 @@ public sealed partial class SummonRoutes : IRoutes
             return wrong.Refuse();
         }
 
+        if (await summoning.AskTwin(charter) is { } twin)
+        {
+            return twin;
+        }
+
         var answer = await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(minutes), plan);
         return answer is { Refusal: null, Gathering: { } brief }
             ? Answers.Created(BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by)))
