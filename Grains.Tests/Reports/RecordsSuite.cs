@@ -62,6 +62,13 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         Assert.Equal([11, 900], parts.Parts.Select(static it => it.Ratio.Tenths).Order());
         Assert.Equal(parts.Parts.Select(static it => it.Node).Order(StringComparer.Ordinal), parts.Parts.Select(static it => it.Node));
         Assert.Equal((90, 100), await FigureAsync(county, "jobUnknown"));
+
+        // An office that has these branches only on the sector line adds up the same.
+        var grid = await _people.Scene.NodeAsync(county, kind: NodeKind.Committee);
+        await hub.Database.Execute($"update node set sector_parent = {grid.Id} where id in {parts.Parts.Select(static it => it.Node).ToArray()}");
+        var attached = await Get<Catalogue>().Parts(parts.Total.Definition, RowOf(grid), Year, 0);
+        Assert.Equal(parts.Parts, attached.Parts);
+        Assert.Equal((10, 100), await FigureAsync(grid, "jobTechnology"));
     }
 
     [Fact]

@@ -82,6 +82,12 @@ public sealed class EffectiveCoverage(HubDatabase database, DutyQueries duties, 
     {
         var (now, ends) = (clock.Now(), period.Ends(calendar));
         var terms = ends > now ? await Terms(path, now) : await Terms(path, ends.AddMilliseconds(-1)) with { Quarter = LastQuarter(ends) };
+        // Without dues in the hub there is only the figure that is named after gatherings.
+        if (figure == CoverageFigures.Effective && await database.First<string>($"select e.id {Running(path)} and {terms.HasDues} limit 1", cancellation) is null)
+        {
+            return [];
+        }
+
         var counts = figure == CoverageFigures.Work ? terms.IsWorked : figure == CoverageFigures.Effective ? terms.IsEffective : terms.Gathered;
         return await database.Query<NodeShare>(
             $"select n.id as node, n.path, count(case when {counts} then 1 end) as numerator, count(*) as denominator {Running(path)} group by n.path, n.id", cancellation);

@@ -14,7 +14,7 @@ public sealed record FigureParts(string Node, string Name, string Period, DateTi
 public sealed record FigurePart(string Node, string Name, Ratio Ratio);
 
 /// <summary>All figures that the hub can count. Higher levels add up numerators and denominators, never percentages.</summary>
-public sealed class Catalogue(HubDatabase database, IEnumerable<IFigures> features, StatedFigures stated, StatisticsService statistics, TimeProvider clock) : IFeature
+public sealed class Catalogue(HubDatabase database, IEnumerable<IFigures> features, StatedFigures stated, StatisticsService statistics, WideTotals totals) : IFeature
 {
     private readonly Dictionary<Definition, IFigures> _counters = features.SelectMany(static feature => feature.Defines.Select(it => (it, feature))).ToDictionary();
 
@@ -35,24 +35,11 @@ public sealed class Catalogue(HubDatabase database, IEnumerable<IFigures> featur
     public static Ratio Sum(Definition figure, IEnumerable<(long Numerator, long Denominator)> parts) =>
         parts.Aggregate(new Ratio(figure, 0, 0), static (sum, it) => new Ratio(sum.Definition, sum.Numerator + it.Numerator, sum.Denominator + it.Denominator));
 
-    public async Task<PeriodFigures> Figures(NodeRow node, Period period, CancellationToken cancellation = default) =>
-        new(node.Id, node.Name, period.Id, clock.Now(), Array.ConvertAll(await Count(OfPeriods, node, period, cancellation), Shown));
+    public Task<PeriodFigures> Figures(NodeRow node, Period period, CancellationToken cancellation = default) => totals.Of(
+        node.Path, period.Id, async now => new PeriodFigures(node.Id, node.Name, period.Id, now, Array.ConvertAll(await Total(OfPeriods, node, period), Shown)), cancellation);
 
-    public async Task<FigureParts> Parts(Definition figure, NodeRow node, Period period, int offset, CancellationToken cancellation = default)
-    {
-        var children = await database.Query<NodeRow>($"""
-            select id, parent, kind, name, path from node where parent = {node.Id} and dissolved_at is null and kind <> 'Group'
-            order by path limit {Paging.Default + 1} offset {offset}
-            """, cancellation);
-        var count = await Counter([figure], node.Path, period, cancellation);
-        var parts = new List<FigurePart>();
-        foreach (var child in children.Take(Paging.Default))
-        {
-            parts.Add(new FigurePart(child.Id, child.Name, Shown((await count(child))[0])));
-        }
-
-        return new FigureParts(node.Id, node.Name, period.Id, clock.Now(), Shown((await count(node))[0]), [.. parts], children.Count > Paging.Default);
-    }
+    public Task<FigureParts> Parts(Definition figure, NodeRow node, Period period, int offset, CancellationToken cancellation = default) =>
+        totals.Of(node.Path, $"{period.Id} {figure.Id} {offset}", now => Split(figure, node, period, offset, now), cancellation);
 
     public async Task<Ratio[]> Count(IReadOnlyList<Definition> figures, NodeRow node, Period period, CancellationToken cancellation = default) =>
         await (await Counter(figures, node.Path, period, cancellation))(node);
@@ -78,5 +65,40 @@ public sealed class Catalogue(HubDatabase database, IEnumerable<IFigures> featur
             return [.. figures.Select(it => below.TryGetValue(it, out var parts) ? Sum(it, parts(node).Select(static share => (share.Numerator, share.Denominator)))
                 : Array.Find(today, one => one.Definition == it) ?? new Ratio(it, 0, 0))];
         };
+    }
+
+    /// <summary>An office that has units only on the sector line, such as a grid, adds up theirs.</summary>
+    private async Task<Ratio[]> Total(IReadOnlyList<Definition> figures, NodeRow node, Period period)
+    {
+        var parts = new List<Ratio[]> { await Count(figures, node, period) };
+        var attached = await Attached(node);
+        foreach (var unit in attached.Where(unit => !attached.Any(other => other != unit && unit.Path.StartsWith(other.Path, StringComparison.Ordinal))))
+        {
+            parts.Add(await Total(figures, unit, period));
+        }
+
+        return [.. figures.Select((figure, at) => Sum(figure, parts.Select(part => (part[at].Numerator, part[at].Denominator))))];
+    }
+
+    private Task<IReadOnlyList<NodeRow>> Attached(NodeRow node) => database.Query<NodeRow>($"""
+        select id, parent, kind, name, path from node where sector_parent = {node.Id} and dissolved_at is null
+            and not exists (select 1 from node below where below.parent = {node.Id} and below.dissolved_at is null) order by path
+        """);
+
+    private async Task<FigureParts> Split(Definition figure, NodeRow node, Period period, int offset, DateTimeOffset now)
+    {
+        var attached = await Attached(node);
+        var children = attached.Count > 0 ? [.. attached.Skip(offset)] : await database.Query<NodeRow>($"""
+            select id, parent, kind, name, path from node where parent = {node.Id} and dissolved_at is null and kind <> 'Group'
+            order by path limit {Paging.Default + 1} offset {offset}
+            """);
+        var count = attached.Count > 0 ? unit => Total([figure], unit, period) : await Counter([figure], node.Path, period);
+        var parts = new List<FigurePart>();
+        foreach (var child in children.Take(Paging.Default))
+        {
+            parts.Add(new FigurePart(child.Id, child.Name, Shown((await count(child))[0])));
+        }
+
+        return new FigureParts(node.Id, node.Name, period.Id, now, Shown((await count(node))[0]), [.. parts], children.Count > Paging.Default);
     }
 }

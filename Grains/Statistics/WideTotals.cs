@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
+using Grains.Coverage;
 using Grains.Time;
 using Storage;
 
-namespace Grains.Coverage;
+namespace Grains.Statistics;
 
 /// <summary>
 /// Totals over a subtree. Those of an ordinary one are counted when they are asked for. Those of a very large one are
@@ -12,17 +13,26 @@ public sealed class WideTotals(HubDatabase database, TimeProvider clock) : IFeat
 {
     internal const int WideNodes = 2_000;
     private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(5);
-    private readonly ConcurrentDictionary<(Type Kind, string Path), Kept> _kept = [];
+    private const int KeptMost = 1_000;
+    private readonly ConcurrentDictionary<(Type Kind, string Path, string Of), Kept> _kept = [];
 
     public async Task<bool> IsWide(string path, CancellationToken cancellation = default) =>
         await database.First<long>($"select count(*) from (select 1 as one from node n where {Subtree.Below(path)} limit {WideNodes}) first_nodes", cancellation) == WideNodes;
 
     /// <param name="count">Counts as of the moment given, which belongs into its answer.</param>
-    public async Task<T> Of<T>(string path, Func<DateTimeOffset, Task<T>> count, CancellationToken cancellation = default) where T : class
+    public Task<T> Of<T>(string path, Func<DateTimeOffset, Task<T>> count, CancellationToken cancellation = default) where T : class => Of(path, "", count, cancellation);
+
+    /// <param name="of">Tells totals of one kind apart, such as by their period.</param>
+    public async Task<T> Of<T>(string path, string of, Func<DateTimeOffset, Task<T>> count, CancellationToken cancellation = default) where T : class
     {
+        if (_kept.Count > KeptMost)
+        {
+            _kept.Clear();
+        }
+
         var now = clock.Now();
         return await IsWide(path, cancellation)
-            ? (T)await _kept.GetOrAdd((typeof(T), path), static _ => new Kept()).Read(now, async () => await count(now))
+            ? (T)await _kept.GetOrAdd((typeof(T), path, of), static _ => new Kept()).Read(now, async () => await count(now))
             : await count(now);
     }
 
