@@ -54,7 +54,8 @@ internal sealed record Measure(
 public sealed record MeasureEntry([property: JsonIgnore] string Measure, MeasureStep Step, string Text, DateOnly? Day, string ByName, DateTimeOffset At);
 
 /// <summary>A post with the names of those who hold it, or who act for it while it is vacant.</summary>
-public sealed record MeasurePost(string Node, string NodeName, Role Role, string[] Holders);
+/// <param name="Vacant">The holders only stand in.</param>
+public sealed record MeasurePost(string Node, string NodeName, Role Role, string[] Holders, bool Vacant);
 
 /// <param name="State">Done also where the facts prove it.</param>
 /// <param name="Share">How far it has come, in thousandths.</param>

@@ -30,6 +30,8 @@ internal sealed class Holders(ILookup<(string Node, Role Role), string> posts, L
     /// <summary>Nobody is above the root, so there its own secretary is the last to be told.</summary>
     public string[] Above(string path) => leaders.Above(path) is { Length: > 0 } above ? above : leaders.Acting(path);
 
+    public bool IsVacant(string path, Role role) => !posts.Contains((KeeperLine.Of(path)[0], role));
+
     public bool Holds(Actor actor, string path, Role role) => At(path, role).Contains(actor.Member);
 
     public string[] Names(string path, Role role) => Array.ConvertAll(At(path, role), member => names.GetValueOrDefault(member, ""));

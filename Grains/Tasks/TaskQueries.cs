@@ -55,14 +55,14 @@ public sealed class TaskQueries(HubDatabase database, PostHolders holders, Proof
             return new MeasureView(
                 it.Id, it.Area, it.Task, it.Title, Post(it.Node, it.NodeName, it.Path, it.Role), [.. support[it.Id].Select(post => Post(post.Node, post.Name, post.Path, post.Role))],
                 it.Deadline, state == MeasureState.Open && DueOf(it) <= clock.Now(), evidence, it.Version, state, state == MeasureState.Done ? TaskProgress.Whole : evidence.Share,
-                held.Holds(by, it.Path, it.Role), [.. Enum.GetValues<MeasureStep>().Where(step => TaskRules.Ask(by, it with { State = state }, step, held) is null)], [.. history[it.Id]]);
+                held.Holds(by, it.Path, it.Role), [.. Enum.GetValues<MeasureStep>().Where(step => TaskRules.Ask(by, it, state, step, held) is null)], [.. history[it.Id]]);
         })];
         return new TaskBookView(
             book, clock.Now(), held.Holds(by, book.Path, book.Role), Oversight.Reads(by, book.Path), measures.DistinctBy(static it => (it.Node, it.Role)).Count(), Progress(views),
             [.. views.GroupBy(static it => it.Area).Select(area => new TaskArea(
                 area.Key, Progress(area), [.. area.GroupBy(static it => it.Task).Select(task => new TaskGroup(task.Key, Progress(task), [.. task]))]))]);
 
-        MeasurePost Post(string node, string name, string path, Role role) => new(node, name, role, held.Names(path, role));
+        MeasurePost Post(string node, string name, string path, Role role) => new(node, name, role, held.Names(path, role), held.IsVacant(path, role));
     }
 
     /// <summary>The organisations whose posts a measure can name, the nearest first.</summary>

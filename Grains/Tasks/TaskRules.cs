@@ -4,6 +4,11 @@ namespace Grains.Tasks;
 
 internal static class TaskRules
 {
+    /// <summary>A measure that a fact has done can still be dropped: its proof may have been chosen by mistake.</summary>
+    /// <param name="shown">Its state with the facts counted.</param>
+    public static Refusal? Ask(Actor by, Measure it, MeasureState shown, MeasureStep step, Holders held) =>
+        Ask(by, step == MeasureStep.Drop ? it : it with { State = shown }, step, held);
+
     public static Refusal? Ask(Actor by, Measure it, MeasureStep step, Holders held) => step switch
     {
         MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? Rulebook.TaskOwnerOnly

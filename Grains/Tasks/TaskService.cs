@@ -72,7 +72,7 @@ public sealed class TaskService(
         var (text, moves) = (Oversight.Text(asked.Text), asked.Step == MeasureStep.Move);
         var refusal = asked.Step is not { } step ? Rulebook.Invalid
             : it.Version != asked.Version ? Rulebook.AssessmentSecond
-            : TaskRules.Ask(by, it with { State = TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]) }, step, await holders.Of([it.Path, it.BookPath]))
+            : TaskRules.Ask(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, await holders.Of([it.Path, it.BookPath]))
                 ?? (text is null && step != MeasureStep.Accept ? Rulebook.AssessmentText
                 : !moves ? null : AskDeadline(asked.Day, calendar.DateOf(now)) ?? (asked.Day == it.Deadline ? Rulebook.Invalid : null));
         if (refusal is not null)

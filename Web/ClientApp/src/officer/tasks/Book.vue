@@ -18,7 +18,7 @@ const { t, term, dayClock } = useFormat()
 const { data, refusal, load } = useView(() => get('/api/task-books/{id}', { id: props.id }), [() => props.id])
 const open = ref<'add' | 'import'>()
 const tasks = computed(() => data.value?.areas.flatMap((it) => it.tasks) ?? [])
-const fraction = (it: TaskProgress) => `${Number(it.reached.toFixed(2))} ÷ ${it.base}`
+const fraction = (it: TaskProgress) => `${Number(it.reached.toFixed(3))} ÷ ${it.base}`
 const summary = (it: TaskProgress) => `${percent(it.tenths)} (${fraction(it)})`
 /** A long book begins with only those areas open in which the reader has something to do. */
 const SHORT = 50

@@ -14,7 +14,8 @@ const { t, date, term } = useFormat()
 const chosen = ref<{ step: MeasureView['steps'][number]; version: number }>()
 const day = ref('')
 const earlier = computed(() => props.measure.history.flatMap((it) => it.day ?? []))
-const postOf = (it: MeasurePost) => `${it.nodeName} ${term('role', it.role)} ${it.holders.join(' ')}`
+const postOf = (it: MeasurePost) =>
+  `${it.nodeName} ${term('role', it.role)} ${it.vacant ? t('tasks.vacant', { name: it.holders.join(' ') }) : it.holders.join(' ')}`
 
 const send = (requestId: string, text: string) =>
   post(

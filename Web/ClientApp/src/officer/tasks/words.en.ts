@@ -5,6 +5,7 @@ const words: typeof zh = {
   none: 'No task book concerns you yet.',
   open: 'New task book',
   title: 'Title',
+  vacant: '(vacant; {name} stands in)',
   issuer: 'Issued by',
   empty: 'No measures yet. Add them one by one, or import them from XLSX.',
   formula: 'How far each measure has come ÷ the measures, without {dropped} dropped. As of {at}.',

@@ -3,6 +3,7 @@ export default {
   none: '还没有和你有关的任务书。',
   open: '新建任务书',
   title: '名称',
+  vacant: '（空缺，{name}代办）',
   issuer: '下达任务的组织',
   empty: '还没有举措。可以逐项添加，或从 XLSX 导入。',
   formula: '各项举措的进度之和 ÷ 举措数，不含已撤销的 {dropped} 项。截至 {at}。',
