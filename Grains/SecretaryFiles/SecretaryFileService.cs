@@ -39,6 +39,7 @@ public sealed class SecretaryFileService(
         var id = Ids.New("fo-");
         return refusal is not null ? refusal
             : asked.Figure is null ? Rulebook.Invalid
+            : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path) ? Rulebook.ObjectionAtRoot
             : Oversight.Text(asked.Text) is not { } text ? Rulebook.AssessmentText
             : (await files.Objections($"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null")).Count > 0 ? Rulebook.ObjectionOpen
             : Oversight.Tell([held[^1].Node]).Audit(SecretaryFileActions.Object, member, $"{id} {asked.Figure}").Must($"""

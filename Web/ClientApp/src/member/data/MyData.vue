@@ -12,6 +12,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 import { useNotice } from '@/shared/live/useNotice'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
+import { useSession } from '@/shared/stores/session'
 import Consents from './Consents.vue'
 import CorrectionCard from './CorrectionCard.vue'
 import CorrectionForm from './CorrectionForm.vue'
@@ -25,17 +26,22 @@ const next = ref<number>()
 const corrections = shallowRef<Correction[]>()
 const refusal = ref<Refusal>()
 const staffNumber = ref<string>()
+const session = useSession()
+/** A former secretary or instructor has no desk that would lead to their file. */
+const hasFile = ref(false)
 const filing = ref(false)
 const leaving = ref<Correction>()
 
 async function load() {
   refusal.value = undefined
   try {
-    const [mine, seen, linked] = await Promise.all([
+    const [mine, seen, linked, files] = await Promise.all([
       readCorrections(),
       readLooks(),
       get('/api/me/identities'),
+      get('/api/secretary-files', { name: session.me?.name }),
     ])
+    hasFile.value = files.some((it) => it.member === session.me?.member)
     staffNumber.value = linked.staffNumber
     corrections.value = mine.corrections
     looks.value = seen.looks
@@ -69,6 +75,9 @@ useNotice(['correction'], load)
           t('data.mine.download')
         }}</a>
         <p class="small quiet">{{ t('data.mine.downloadNote') }}</p>
+        <RouterLink v-if="hasFile" class="link" :to="`/org/files/${session.me?.member}`">{{
+          t('data.mine.ownFile')
+        }}</RouterLink>
       </section>
       <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!corrections || !looks" :rows="6" />

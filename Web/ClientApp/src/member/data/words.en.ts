@@ -594,6 +594,7 @@ const words: typeof zh = {
     title: 'My data',
     lead: 'Everything the hub holds about you, and nothing about others.',
     download: 'Download (ZIP)',
+    ownFile: 'My record in office',
     downloadNote: 'Two files with the same content: my-data.json and my-data.xlsx.',
     looks: 'Who looked at lists with me on them',
     noLooks: 'Nobody has looked at a list with you on it.',

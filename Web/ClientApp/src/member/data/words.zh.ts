@@ -589,6 +589,7 @@ export default {
     title: '我的数据',
     lead: '系统里关于你的全部内容。其中没有别人的数据。',
     download: '下载（ZIP）',
+    ownFile: '我的一人一档',
     downloadNote: '内有同样内容的两份：my-data.json 和 my-data.xlsx。',
     looks: '谁看过我所在的名单',
     noLooks: '还没有人查看过有你的名单。',
