@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
+import { useWords } from '@/shared/i18n'
 import { useNow } from '@/shared/live/clock'
 import { useEvent } from '@/shared/live/useEvent'
 import { useNotice } from '@/shared/live/useNotice'
@@ -8,6 +10,9 @@ import { useLoaded } from '@/shared/pages/useLoaded'
 
 /** This month's gatherings, held and to come. Nothing here is marked as late, and nobody as absent. */
 const props = defineProps<{ id: string }>()
+const Life = defineAsyncComponent(() =>
+  Promise.all([import('@/member/life/Life.vue'), useWords(['life'])]).then(([it]) => it),
+)
 const { t, say, term, dayClock, yearMonth } = useFormat()
 const now = useNow()
 const { data, load } = useLoaded(() => get('/api/nodes/{id}/this-month', { id: props.id }))
@@ -17,6 +22,7 @@ useEvent('news', ({ gathering }) => gathering.node === props.id && void load())
 </script>
 
 <template>
+  <Life brief />
   <section v-if="data?.duties.length || data?.gatherings.length" class="card stack" data-testid="this-month">
     <h2>{{ t('branch.month.title', { month: yearMonth(data.month) }) }}</h2>
     <p v-if="data.duties.length" class="row">

@@ -13,6 +13,10 @@ import { useNotice } from '@/shared/live/useNotice'
 import { useLoaded } from '@/shared/pages/useLoaded'
 
 /** What the branch's record says about the reader: when they were last seen, their talks, and the reviews in their file. */
+defineProps<{
+  /** On the branch's page: only for a member who was not seen, and only that. */
+  brief?: boolean
+}>()
 const { t, date, dayClock } = useFormat()
 const { data, refusal, load } = useLoaded(async () => {
   const life = await get('/api/me/life')
@@ -37,8 +41,8 @@ useNotice(['life'], load)
 </script>
 
 <template>
-  <div class="page narrow stack">
-    <h1>{{ t('life.title') }}</h1>
+  <div v-if="!brief || data?.unseen" class="stack" :class="{ 'page narrow': !brief }">
+    <h1 v-if="!brief">{{ t('life.title') }}</h1>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <section class="card stack" data-testid="life">
@@ -82,7 +86,7 @@ useNotice(['life'], load)
         <p v-if="claimed" class="small" role="status">{{ t('life.claimed') }}</p>
         <RefusalNote :refusal="contact.refusal.value" />
       </section>
-      <section v-if="data.talks.length" class="card stack">
+      <section v-if="!brief && data.talks.length" class="card stack">
         <h2>{{ t('life.talks') }}</h2>
         <ul class="list">
           <li v-for="it in data.talks" :key="it.id" class="spread" data-testid="own-talk">
@@ -94,7 +98,7 @@ useNotice(['life'], load)
           </li>
         </ul>
       </section>
-      <section v-if="data.reviews.length" class="card stack">
+      <section v-if="!brief && data.reviews.length" class="card stack">
         <h2>{{ t('life.reviews') }}</h2>
         <ul class="list">
           <li v-for="(it, at) in data.reviews" :key="at">
