@@ -64,11 +64,11 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
             """));
     });
 
-    /// <summary>The reader's own come first, and among them the most urgent. That one decides where its line stands.</summary>
+    /// <summary>The reader's own come first, and among them what is late, then the most urgent. That one decides where its line stands.</summary>
     private async Task<(string Node, Matter Matter)[]> Waiting(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
     [
         .. (await Task.WhenAll(features.Select(feature => ByPost(feature, officer, now, cancellation)))).SelectMany(static it => it)
-            .OrderBy(static it => it.Matter.Theirs).ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
+            .OrderBy(static it => it.Matter.Theirs).ThenByDescending(it => it.Matter.Due < now).ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
             .ThenBy(static it => it.Matter.Kind).ThenBy(static it => it.Matter.Id, StringComparer.Ordinal),
     ];
 

@@ -248,7 +248,7 @@ const words: typeof zh = {
     returned: 'Members who then presented a letter',
     neverStarted: 'Unsettled, never started a transfer',
     longAway: 'of these, for six months or longer',
-    converted: 'Became registered / total',
+    converted: 'Registered by a transfer',
   },
   unit: 'Whole unit',
   unitTitle: 'Whole unit (1 member) | Whole unit ({n} members)',

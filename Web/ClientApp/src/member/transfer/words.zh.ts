@@ -237,7 +237,7 @@ export default {
     returned: '联系后交到介绍信的人数',
     neverStarted: '关系未落实且从未申请转接',
     longAway: '其中满六个月',
-    converted: '已转为在册 / 合计',
+    converted: '经转接转为在册',
   },
   unit: '整体转接',
   unitTitle: '整体转接（{n} 人）',

@@ -55,6 +55,15 @@ const basis = (ids: string[]) =>
           <span v-if="it === running" class="tag ink">{{ t('assessment.criteria.running') }}</span>
         </h2>
         <p v-if="it.source" class="small quiet">{{ it.source }}</p>
+        <p v-if="sector && it === data.versions[0]" class="small">
+          {{ t('assessment.sector.named') }} ·
+          {{
+            data.attached
+              .filter((unit) => data!.named.includes(unit.id))
+              .map((unit) => unit.name)
+              .join(' · ')
+          }}
+        </p>
         <ul class="list">
           <li v-for="one in it.criteria" :key="one.name">
             <p class="spread">{{ criterion(one.name) }} <b>{{ one.weight }}</b></p>

@@ -48,7 +48,7 @@ const judge = (requestId: string, fact: string) =>
   <div class="stack">
     <p>
       <b class="figure" data-testid="score">{{ points(score.tenths) }}</b>
-      <span class="quiet sum">{{ score.points.toFixed(1) }} ÷ {{ score.base }}</span>
+      <span class="quiet sum">{{ Number(score.points.toFixed(3)) }} ÷ {{ score.base }}</span>
     </p>
     <p class="small quiet">{{ t('assessment.formula', { at: dayClock(asOf) }) }}</p>
     <ul class="list">
@@ -66,7 +66,11 @@ const judge = (requestId: string, fact: string) =>
           class="small"
           :ratio="ratio"
           :as-of="asOf"
-          :to="bare ? `/stats/${node}?line=sector` : factsOf(ratio.definition, node, period.slice(0, 4))"
+          :to="
+            bare
+              ? `/org/figures?node=${node}&period=${period}`
+              : factsOf(ratio.definition, node, period.slice(0, 4))
+          "
         />
         <p v-if="it.judgement" class="small">
           {{ it.judgement.fact }}

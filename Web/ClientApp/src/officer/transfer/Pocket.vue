@@ -33,16 +33,12 @@ const option = computed(() => (pocket.value ? pocketBars(pocket.value, t) : unde
 const figures = computed(() => {
   const it = pocket.value
   if (!it) return []
-  const whole = it.elsewhere + it.converted
   return [
     { key: 'visits', text: count(it.visits) },
     { key: 'returned', text: count(it.returned) },
     { key: 'neverStarted', text: count(it.neverStarted) },
     { key: 'longAway', text: count(it.longAway) },
-    {
-      key: 'converted',
-      text: `${count(it.converted)} / ${count(whole)}${whole ? ` · ${Math.round((100 * it.converted) / whole)}%` : ''}`,
-    },
+    { key: 'converted', text: count(it.converted) },
   ]
 })
 

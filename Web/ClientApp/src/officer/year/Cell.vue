@@ -12,7 +12,8 @@ const { t, say, yearMonth } = useFormat()
 const counted = computed(() => props.cell.needs > 0 && props.cell.state !== 'notOwed')
 const word = computed(() => {
   const { state, daysLeft, runs } = props.cell
-  if (daysLeft) return t('year.daysLeft', { n: daysLeft })
+  // As on the desk, today is not counted.
+  if (daysLeft) return daysLeft > 1 ? t('year.daysLeft', { n: daysLeft - 1 }) : t('year.lastDay')
   return state === 'notOwed' || (state === 'open' && !runs) ? '' : t(`year.state.${state}`)
 })
 const action = computed(() => {

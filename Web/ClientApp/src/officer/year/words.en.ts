@@ -8,6 +8,7 @@ export default {
   stale: 'The figures shown are from {t}.',
   withheld: 'Name withheld',
   of: '{n} of {all}',
+  lastDay: 'Last day',
   daysLeft: '{n} d left',
   state: {
     open: 'Open',

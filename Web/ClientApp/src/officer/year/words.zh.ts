@@ -8,6 +8,7 @@ export default {
   stale: '页面上是 {t} 的数字。',
   withheld: '姓名不公开',
   of: '{n}/{all}',
+  lastDay: '最后一天',
   daysLeft: '剩 {n} 天',
   state: {
     open: '待办',
