@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using Grains.Assessments;
+using Grains.Duties;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Minutes;
@@ -180,7 +182,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case Reminder reminder:
                 stored.Reminders.Add(reminder);
                 break;
-            case Call or PlanFact or Word or PersonalCall:
+            case Call or PlanFact or Word or PersonalCall or GatheringTouched or ServedDuties or FlagRaised or FlagsDecided:
                 break;
             default:
                 throw new NotSupportedException(fact.GetType().Name);
