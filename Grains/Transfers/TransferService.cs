@@ -59,9 +59,10 @@ public sealed class TransferService(
             return Rulebook.TransferMember;
         }
 
-        if (await queries.RunningOf(by.Member) is not null)
+        if (await queries.RunningOf(by.Member) is { } running)
         {
-            return Rulebook.TransferRunning;
+            // A second tap may have opened this very case meanwhile.
+            return running == asked.Id ? new Changes() : Rulebook.TransferRunning;
         }
 
         var here = standing.Relation == Relation.Registered;
