@@ -16,7 +16,7 @@ public static class AssessmentScene
     public static async Task SetAsync(HubServer hub, Func<string, bool> speaks)
     {
         var database = hub.Services.GetRequiredService<HubDatabase>();
-        if (!Nouns.Append("secretary-files").Any(noun => speaks($"/{noun}/")) || await database.First<string>($"select id from branch_audit where id = {Id}") is not null)
+        if (!(speaks("/ledger") || Nouns.Append("secretary-files").Any(noun => speaks($"/{noun}/"))) || await database.First<string>($"select id from branch_audit where id = {Id}") is not null)
         {
             return;
         }
