@@ -7,7 +7,7 @@ using Web.Tests.Support;
 
 namespace Web.Tests.Api;
 
-[Collection(ScenesServer.Name)]
+[Collection(AccountsServer.Name)]
 public sealed class DutyTests(HubServer hub)
 {
     [Fact]

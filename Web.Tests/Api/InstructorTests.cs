@@ -4,7 +4,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Coverage over HTTP: what instructors see, and that looks are on record.</summary>
-[Collection(ScenesServer.Name)]
+[Collection(AccountsServer.Name)]
 public sealed class InstructorTests(HubServer hub)
 {
     [Fact]

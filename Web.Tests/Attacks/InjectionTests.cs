@@ -126,7 +126,7 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
     private async Task<Shape> ShapeAsync() => (await hub.Services.GetRequiredService<HubDatabase>().QueryAsync<Shape>(
         """
         select (select count(*) from member) as members, (select count(*) from node where id in ('b-root', 'b-one', 'b-two') and dissolved_at is null) as nodes,
-            (select count(*) from office where node like 'b-%') as offices,
+            (select count(*) from office where node like 'b-%' and ended_at is null) as offices,
             (select count(*) from credential) as credentials, (select min(name) || max(name) from member) as names
         """, null, CancellationToken.None)).Single();
 
