@@ -10,7 +10,7 @@ public sealed class ScoreTests
     public void A_criterion_that_cannot_be_measured_leaves_the_base_so_76_of_90_is_84_4()
     {
         var score = Merit.ScoreOf(70, 100, 80, 90, null, 60);
-        Assert.Equal((76.0, 90, 844), (score.Points, score.Base, score.Tenths));
+        Assert.Equal((76.0, 90, 844), (score.Earned, score.Base, score.Tenths));
         Assert.Null(Merit.ScoreOf(null, null, null, null, null, null).Tenths);
     }
 

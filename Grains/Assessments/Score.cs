@@ -26,10 +26,10 @@ public sealed record CriterionScore(string Name, int Weight, Counted[] Figures, 
         : Score.Divide(Figures.Sum(static it => Math.Min(it.Numerator, it.Denominator)) * 1_000, Figures.Sum(static it => it.Denominator));
 }
 
-/// <summary>An organisation's score in one half-year: points ÷ base.</summary>
+/// <summary>An organisation's score in one half-year: earned ÷ base.</summary>
 public sealed record Score(CriterionScore[] Criteria)
 {
-    public double Points => Weighted / 1_000.0;
+    public double Earned => Weighted / 1_000.0;
 
     /// <summary>The weights of the criteria that count.</summary>
     public int Base => Criteria.Where(static it => it.Tenths is not null).Sum(static it => it.Weight);

@@ -89,7 +89,7 @@ const remarks = (it: Assessed) =>
               <StarRow v-if="it.stars" :stars="it.stars" />
             </div>
             <p class="small quiet">
-              {{ points(it.score.tenths) }} ({{ Number(it.score.points.toFixed(3)) }} ÷ {{ it.score.base }})
+              {{ points(it.score.tenths) }} ({{ Number(it.score.earned.toFixed(3)) }} ÷ {{ it.score.base }})
               {{ remarks(it) }}
             </p>
           </li>
