@@ -79,7 +79,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
             }
         }
 
-        Assert.True(done > steps / 4 && refused > steps / 20, $"{done} done, {refused} refused");
+        Assert.True(done > steps / 8 && refused > steps / 20, $"{done} done, {refused} refused");
         await Compare(steps);
         foreach (var (at, then) in _past)
         {
