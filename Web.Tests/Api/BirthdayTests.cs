@@ -32,6 +32,8 @@ public sealed class BirthdayTests(HubServer hub)
             lines.Select(static line => (line.GetProperty("member").GetString()!, line.GetProperty("years").GetInt32()))
                 .Where(line => asked.Any(one => one.Id == line.Item1)));
         Assert.NotEqual(0, await database.First<long>($"select count(*) from audit where actor = {Tenant.Officer.Id} and action = {MemberActions.Look} and subject = {Tenant.Branch}"));
+        using var member = await hub.CallAsync(Tenant.Member);
+        Assert.Contains($"\"{MemberActions.Look}\"", (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
         (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/birthdays?month=13")).Expect(HttpStatusCode.BadRequest);
 
         Task JoinedAsync(Person who, DateOnly day) => database.Execute($"update member set joined_on = {day} where id = {who.Id}");

@@ -17,10 +17,10 @@ public sealed class LookAlikeTests(HubServer hub)
     public static TheoryData<string> Methods => new(Table.Rows.Where(static row =>
         !row.Contains(' ', StringComparison.Ordinal) && Table.Expected(row, "off-roster") == "request.not-found"));
 
-    // The transfer and the card lead to the other branch: its secretary is a party of both, and leads the club.
+    // The transfer and the card lead to the other branch: its secretary is a party of both, leads the club and audits this branch.
     private static Person[] PeopleFor(string row) =>
         row.Contains("/api/transfers/", StringComparison.Ordinal) || row.Contains("/api/cards/", StringComparison.Ordinal) ? [Tenant.OffRoster, Tenant.NonRegistered]
-        : row.Contains("/clubs", StringComparison.Ordinal) ? [Tenant.OffRoster]
+        : Array.Exists(["/clubs", "/branch-audits/", "/findings/", "/ledger"], part => row.Contains(part, StringComparison.Ordinal)) ? [Tenant.OffRoster]
         : [Tenant.OffRoster, Tenant.OfficerElsewhere];
 
     [Theory]

@@ -83,7 +83,6 @@ public sealed class DataTests(DemoHub hub)
         await Expect(officer.At("corrections-list")).ToHaveCountAsync(0);
         // The member's page hears of it without being asked.
         await Expect(member.At("correction-list").Locator("[data-state=applied]")).ToHaveCountAsync(1);
-        await Expect(member.At("looks")).ToHaveCountAsync(0);
     }
 
     [Fact]
