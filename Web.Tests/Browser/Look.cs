@@ -51,7 +51,11 @@ internal static partial class Look
     {
         var text = await visitor.Page.EvaluateAsync<string>("document.body.innerText");
         var said = await visitor.Page.EvaluateAsync<string[]>(
-            "labels => document.documentElement.lang !== 'en' ? [] : [...document.querySelectorAll(labels)].filter(it => it.offsetParent).map(it => it.innerText)", labels);
+            // What only a screen reader says is the name of whom a button is about.
+            """
+            labels => document.documentElement.lang !== 'en' ? [] : [...document.querySelectorAll(labels)].filter(it => it.offsetParent)
+                .map(it => it.innerText.replace(it.querySelector('.sr-only')?.innerText ?? '', ''))
+            """, labels);
         return [.. MissingWord.Matches(text).Select(static it => $"a word is missing: {it.Value}"), .. said.Where(static it => Chinese().IsMatch(it))];
     }
 

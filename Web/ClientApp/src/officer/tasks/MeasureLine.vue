@@ -38,10 +38,11 @@ const send = (requestId: string, text: string) =>
       >
     </div>
     <p class="small quiet">
-      {{ postOf(measure.lead) }} · {{ t('assessment.due', { day: date(measure.deadline) }) }}
-      <template v-if="earlier.length">
-        · {{ t('tasks.earlier', { days: earlier.map(date).join(' → ') }) }}</template
-      >
+      <span class="part">{{ postOf(measure.lead) }}</span>
+      <span class="part">{{ t('assessment.due', { day: date(measure.deadline) }) }}</span>
+      <span v-if="earlier.length" class="part">{{
+        t('tasks.earlier', { days: earlier.map(date).join(' → ') })
+      }}</span>
     </p>
     <p v-if="measure.support.length" class="small quiet">
       {{ t('tasks.supported', { posts: measure.support.map(postOf).join(' · ') }) }}
@@ -54,8 +55,9 @@ const send = (requestId: string, text: string) =>
       :as-of="asOf"
     />
     <p v-for="(it, nth) in measure.history" :key="nth" class="small">
-      <span class="quiet">{{ t(`tasks.step.${it.step}`) }} · {{ it.byName }} · {{ date(it.at) }}</span>
-      {{ it.text }}
+      <span class="quiet part">{{ t(`tasks.step.${it.step}`) }} · {{ it.byName }}</span>
+      <span class="quiet part">{{ date(it.at) }}</span>
+      <span class="part">{{ it.text }}</span>
     </p>
     <p v-if="measure.steps.length" class="row">
       <button
@@ -95,6 +97,10 @@ const send = (requestId: string, text: string) =>
 .measure {
   display: grid;
   gap: 4px;
+}
+.part {
+  display: inline-block;
+  margin-right: 12px;
 }
 .row {
   flex-wrap: wrap;
