@@ -66,7 +66,7 @@ const basis = (ids: string[]) =>
         </p>
         <ul class="list">
           <li v-for="one in it.criteria" :key="one.name">
-            <p class="spread">{{ criterion(one.name) }} <b>{{ one.weight }}</b></p>
+            <p class="spread">{{ criterion(one.name) }} <b class="figure">{{ one.weight }}</b></p>
             <p class="small quiet">{{ basis(one.figures) }}</p>
           </li>
         </ul>

@@ -122,6 +122,9 @@ b.figure {
   display: grid;
   gap: 4px;
 }
+.criterion b {
+  flex: none;
+}
 h3 span {
   font-weight: 400;
   white-space: nowrap;

@@ -63,7 +63,7 @@ async function save(requestId: string) {
             {{ t('coverage.policy.visitEvery') }}<b>{{ t(`coverage.cycle.${it.visitEvery}`) }}</b>
           </li>
           <li v-for="{ key } in NUMBERS" :key="key" class="spread">
-            {{ t(`coverage.policy.${key}`) }}<b>{{ it[key] }}</b>
+            {{ t(`coverage.policy.${key}`) }}<b class="figure">{{ it[key] }}</b>
           </li>
         </ul>
         <p v-if="it.source" class="small quiet">{{ t('coverage.policy.source') }} · {{ it.source }}</p>
