@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Reflection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.StaticFiles;
-using Web.Disclosures;
 
 namespace Web.Hosting;
 
@@ -26,9 +25,7 @@ public sealed class ClientFiles
     public async Task Serve(HttpContext context)
     {
         var path = context.Request.Path.Value ?? "/";
-        // The reporter's page is a client of its own, which knows of no session.
-        var index = context.Request.Path.StartsWithSegments(Unobserved.Page) ? Unobserved.Page + Index : Index;
-        var file = _files.GetValueOrDefault(path) ?? (Path.HasExtension(path) ? null : _files.GetValueOrDefault(index));
+        var file = _files.GetValueOrDefault(path) ?? (Path.HasExtension(path) ? null : _files.GetValueOrDefault(Index));
         if (file is null)
         {
             context.Response.StatusCode = StatusCodes.Status404NotFound;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Web.Disclosures;
 
 namespace Web.Telemetry;
 
@@ -76,7 +75,7 @@ public sealed class MetricBoard : IDisposable
     private void Enlist(Instrument instrument, MeterListener listener)
     {
         var meter = instrument.Meter;
-        if ((meter.Scope is null || ReferenceEquals(meter.Scope, _factory)) && !Unobserved.Betrays(instrument.Name)
+        if ((meter.Scope is null || ReferenceEquals(meter.Scope, _factory))
             && (meter.Name.StartsWith(OwnPrefix, StringComparison.Ordinal) || Others.Contains(meter.Name)))
         {
             listener.EnableMeasurementEvents(instrument, _recorded.GetOrAdd((meter.Name, instrument.Name), _ => new Recorded(instrument)));

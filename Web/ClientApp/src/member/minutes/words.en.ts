@@ -28,7 +28,6 @@ const words: typeof zh = {
     absent: 'Absent',
   },
   marks: {
-    disputed: 'Disputed',
     present: 'present',
     late: 'late',
     leftEarly: 'left early',
@@ -81,7 +80,7 @@ const words: typeof zh = {
     wanted: 'It should be',
     reason: 'Explanation (optional)',
     send: 'Send',
-    open: 'Disputed. An answer is due by {t}.',
+    open: 'Sent. An answer is due by {t}.',
     applied: 'Corrected.',
     refused: 'Not corrected.',
   },

@@ -16,9 +16,8 @@ const words: typeof zh = {
   forgot: 'Forgot your password?',
   vacancies: 'Vacancies',
   declare: 'No organisation yet? Register yourself',
-  report: 'Report misconduct',
+  report: 'Report: 12388',
   large: 'Large type',
-  caseCode: 'Case by code',
   access: 'Accessibility',
 }
 export default words

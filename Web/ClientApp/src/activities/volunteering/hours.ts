@@ -1,1 +1,0 @@
-export const hoursOf = (minutes: number) => Number((minutes / 60).toFixed(2))
