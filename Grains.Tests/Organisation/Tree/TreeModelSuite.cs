@@ -79,7 +79,7 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
             }
         }
 
-        Assert.True(done > steps / 8 && refused > steps / 20, $"{done} done, {refused} refused");
+        Assert.True(done > steps / 4 && refused > steps / 20, $"{done} done, {refused} refused");
         await Compare(steps);
         foreach (var (at, then) in _past)
         {
@@ -89,7 +89,8 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
 
     private Asked Command(Random random)
     {
-        var nodes = _model.Nodes.Keys.Order(StringComparer.Ordinal).ToArray();
+        // In the order of their founding: ids are random, so sorting by them would undo the seed.
+        var nodes = _model.Nodes.Keys.ToArray();
         string Any() => nodes[random.Next(nodes.Length)];
         string Name() => $"组织{(random.Next(4) == 0 ? random.Next(6) : 100 + ++_names)}";
         var id = TreeScene.Request();
@@ -107,8 +108,8 @@ public abstract class TreeModelSuite(GrainsOverStorage hub, int steps)
 
     private async Task Transfer(Random random)
     {
-        var members = _model.Homes.Keys.Order(StringComparer.Ordinal).ToArray();
-        var targets = _model.Nodes.Where(static n => TreeRules.HoldsMembers(n.Value.Kind)).Select(static n => n.Key).Order(StringComparer.Ordinal).ToArray();
+        var members = _model.Homes.Keys.ToArray();
+        var targets = _model.Nodes.Where(static n => TreeRules.HoldsMembers(n.Value.Kind)).Select(static n => n.Key).ToArray();
         var (member, target) = (members[random.Next(members.Length)], targets[random.Next(targets.Length)]);
         var journal = hub.Services.GetRequiredService<IJournal>();
         while ((await _tree.Store.Standing(member, default))! is var standing && standing.Node != target)
