@@ -41,6 +41,8 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
     [MemberData(nameof(Injection.Corpus), MemberType = typeof(Injection))]
     public async Task S8_hostile_text_in_every_route_is_text_or_refused(string text)
     {
+        // This scene adds a past term, so it is set before counting.
+        await AssessmentScene.SetAsync(hub, static _ => true);
         var before = await ShapeAsync();
         var typed = Uri.EscapeDataString(text);
         // Each route meets a third of the texts, and all texts meet routes of each kind.
@@ -126,7 +128,7 @@ public sealed class InjectionTests(HubServer hub) : IClassFixture<HubServer>
     private async Task<Shape> ShapeAsync() => (await hub.Services.GetRequiredService<HubDatabase>().QueryAsync<Shape>(
         """
         select (select count(*) from member) as members, (select count(*) from node where id in ('b-root', 'b-one', 'b-two') and dissolved_at is null) as nodes,
-            (select count(*) from office where node like 'b-%' and ended_at is null) as offices,
+            (select count(*) from office where node like 'b-%') as offices,
             (select count(*) from credential) as credentials, (select min(name) || max(name) from member) as names
         """, null, CancellationToken.None)).Single();
 

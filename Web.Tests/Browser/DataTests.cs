@@ -70,6 +70,7 @@ public sealed class DataTests(DemoHub hub)
         await member.ShootAsync("correction-form");
         await member.At("correction-submit").ClickAsync();
         await Expect(member.At("correction-list").Locator("[data-state=open]")).ToHaveCountAsync(1);
+        var looks = await member.At("looks").Locator("li").CountAsync();
         await member.ShootAsync("my-data");
         await member.CheckAccessAsync("my-data");
 
@@ -83,6 +84,7 @@ public sealed class DataTests(DemoHub hub)
         await Expect(officer.At("corrections-list")).ToHaveCountAsync(0);
         // The member's page hears of it without being asked.
         await Expect(member.At("correction-list").Locator("[data-state=applied]")).ToHaveCountAsync(1);
+        await Expect(member.At("looks").Locator("li")).ToHaveCountAsync(looks);
     }
 
     [Fact]
