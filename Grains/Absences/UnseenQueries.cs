@@ -13,7 +13,7 @@ namespace Grains.Absences;
 public enum UnseenAnswer
 {
     Contacted,
-    /// <summary>Has a reason until a day. The time starts anew when it ends.</summary>
+    /// <summary>Excused until a given day, after which the count starts again.</summary>
     Leave,
     Searching,
     /// <summary>联系我: the member's own wish.</summary>

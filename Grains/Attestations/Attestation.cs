@@ -64,7 +64,7 @@ internal sealed record Attestation(
         : !Holds ? AttestationState.Invalid
         : now < Until ? AttestationState.Valid : AttestationState.Expired;
 
-    /// <summary>A consent ends with the link or the post of whoever gave it.</summary>
+    /// <summary>Whose consent is still needed. One lapses when its giver loses the link or the post.</summary>
     public AttestationParty[] Missing(IEnumerable<string> secretaries) =>
         [.. Enum.GetValues<AttestationParty>().Where(party => party == AttestationParty.Contact ? !HasContact : !secretaries.Contains(Secretary))];
 

@@ -5,7 +5,7 @@ namespace Grains.ContractChanges;
 
 /// <summary>
 /// While a filing is unanswered, the hub does not end the secretary's post or declaration because of it. The deadline does not
-/// lift the hold: whoever may end the post may also answer, and no clock decides about a post.
+/// lift the hold: anyone who can end the post can also answer, and a post never ends just because time ran out.
 /// </summary>
 internal static class ContractHold
 {

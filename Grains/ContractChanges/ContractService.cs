@@ -16,7 +16,7 @@ public sealed class ContractService(
     /// <summary>Unanswered filings of one sender.</summary>
     private const int OpenMost = 5;
 
-    /// <summary>The answer is the same whoever is named, so an employer cannot find out who holds a post.</summary>
+    /// <summary>Every name gets the same answer, so an employer cannot find out who holds a post.</summary>
     public Task<Refusal?> File(FileContract asked) => contacts.Run(asked, asked.RequestId, "file-contract", async (contact, now) =>
     {
         if (Typed.Line(asked.Name, Typed.NameMost, required: false) is not { } named)

@@ -99,7 +99,7 @@ public sealed partial class DutyBooks(
             return true;
         }
 
-        // Gatherings before the end of a period, so that nobody is told of a duty as missed which one of them has done.
+        // Gatherings are judged before periods are closed, so a duty that was done is never reported as missed.
         var touches = await database.Query<Touch>($"select id, subject, year from duty_touch order by turn limit {Part}");
         return touches.Any(static it => it.IsGathering) ? await Judge([.. touches.Where(static it => it.IsGathering)])
             : await Reckon(touches, touches.Count > 0 ? [] : await database.Query<string>($"select node from duty_book where due_at <= {clock.Now()} order by due_at limit {Part}"));
