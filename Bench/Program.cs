@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Bench.Cases;
 using Bench.Connections;
 using Bench.Desks;
 using Bench.Dues;
@@ -29,5 +30,5 @@ return await new RootCommand("bench: load for the hub")
     BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
-    MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
+    CasesCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();

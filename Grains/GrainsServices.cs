@@ -18,8 +18,8 @@ public static class GrainsServices
         services.TryAddSingleton<HubCalendar>();
         services.TryAddSingleton(static provider =>
         {
-            var days = provider.GetRequiredService<IOptions<TransferOptions>>().Value;
-            return new WorkingDays(provider.GetRequiredService<HubCalendar>(), days.Holidays, days.WorkedWeekends);
+            var (days, former) = (provider.GetRequiredService<IOptions<CalendarOptions>>().Value, provider.GetRequiredService<IOptions<TransferOptions>>().Value);
+            return OfficialCalendar.With(provider.GetRequiredService<HubCalendar>(), [.. days.Holidays, .. former.Holidays], [.. days.WorkedWeekends, .. former.WorkedWeekends]);
         });
         services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, Study.ReadingStorage>(Study.ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();

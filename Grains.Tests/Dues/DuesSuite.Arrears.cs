@@ -96,6 +96,18 @@ public abstract partial class DuesSuite
     }
 
     [Fact]
+    public async Task A_refusal_of_relief_that_is_annulled_on_appeal_waits_again_for_somebody_else()
+    {
+        var member = await _scene.MemberAsync();
+        var relief = await AskAsync(member, new(NewId(), DuesRequestKind.Relief, June, 1, 0, "生病"));
+        Done(await DecideAsync(Branch.Secretary, relief, grant: false));
+
+        Assert.Equal([Appeals.DecisionKind.Dues], await Cases.Annulments.AnnulAllAsync(hub, member));
+
+        Assert.Equal((DuesState.ReliefPending, Rulebook.NotFound), ((await _scene.MonthAsync(member)).State, await DecideAsync(Branch.Secretary, relief)));
+    }
+
+    [Fact]
     public async Task Quarterly_months_are_due_with_the_quarter_and_months_abroad_rest_until_the_return()
     {
         var (quarterly, abroad) = (await _scene.MemberAsync(), await _scene.MemberAsync());

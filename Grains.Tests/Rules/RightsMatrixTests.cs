@@ -1,11 +1,14 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using Grains.Absences;
+using Grains.Activities;
 using Grains.Assessments;
 using Grains.Attestations;
 using Grains.Branches;
+using Grains.Appeals;
 using Grains.Bulletins;
 using Grains.Cards;
+using Grains.Cases;
 using Grains.Censuses;
 using Grains.Clubs;
 using Grains.Commands;
@@ -34,6 +37,7 @@ using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Plans;
 using Grains.Posts;
+using Grains.Projects;
 using Grains.Reports;
 using Grains.Results;
 using Grains.Rules;
@@ -47,6 +51,7 @@ using Grains.Tasks;
 using Grains.Training;
 using Grains.Transfers;
 using Grains.VirtualBranches;
+using Grains.Volunteering;
 using Grains.Votes;
 
 namespace Grains.Tests.Rules;
@@ -215,6 +220,10 @@ public sealed class RightsMatrixTests
         .. Of("one's own, else an officer who publishes there or above", typeof(WithdrawLesson)),
         .. Of("a member who may see it", typeof(ShareLesson), typeof(BookVisit), "SuggestionService.Follow"),
         .. Of("a reader of the item who may summon in the group", typeof(StartTogether)),
+        .. Of("a party or an uninvolved officer of the desk, as the step says", typeof(TakeCaseStep), typeof(CaseCaller)),
+        .. Of("the root's secretary", typeof(SetCaseLimit)),
+        .. Of("one's own", typeof(FileAppeal)),
+        .. Of("the reviewer", typeof(AppealOrder)),
         .. Of("the author of the message", typeof(MakeSuggestion)),
         .. Of("its owner", typeof(AnswerSuggestion)),
         .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
@@ -234,6 +243,15 @@ public sealed class RightsMatrixTests
         .. Of("a participant", typeof(CheckInByCode), typeof(AnswerExam)),
         .. Of("an officer of the member's branch", typeof(OfferClass), typeof(ExemptMember)),
         .. Of("the root's secretary", typeof(SetTrainingPolicy)),
+        .. Of("anybody who belongs there or sees it", typeof(ProposeActivity), typeof(JoinActivity), typeof(JoinProject), typeof(ReportStint)),
+        .. Of("who acts for the node that an activity or a project is for, or for one above", typeof(SeekHost), typeof(NameJury), typeof(AwardBid), typeof(OfferProject)),
+        .. Of("organisers and hosts; the proposer until it is taken up", typeof(ChangeActivity), typeof(ReasonedRequest)),
+        .. Of("an organiser; to leave or to withdraw a stint, the member", typeof(ActivityRequest)),
+        .. Of("who acts for the unit; organisers decline for one that was asked", typeof(UnitRequest), typeof(DeclineHosting), typeof(PlaceBid), typeof(ReportProgress)),
+        .. Of("a juror who is not from a bidding unit", typeof(MarkBid)),
+        .. Of("who acts for the host, never for their own stint", typeof(EnterStints), typeof(DecideStint)),
+        .. Of("the level above the unit", typeof(DecideProject), typeof(SetQuota)),
+        .. Of("the root's secretary", typeof(SetStintPolicy)),
         .. Of("one's own", typeof(AskDues)),
         .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
         .. Of("secretary or deputy of its desk, for a base the finance officer, never for oneself", typeof(DecideDues)),

@@ -208,6 +208,9 @@ public abstract partial class TrainingSuite
         Assert.Null(await TickAsync(certificate.Class, _member));
         Assert.Equal(valid with { State = CertificateState.Revoked }, await certificates.Verify(Assert.Single(await certificates.OfMember(_member.Member)).Id));
         Assert.Equal([TrainingNoticeKind.Revoked, TrainingNoticeKind.Expiring], await NoticesAsync(_member));
+
+        Assert.Equal([Appeals.DecisionKind.Certificate], await Cases.Annulments.AnnulAllAsync(hub, _member));
+        Assert.Equal(valid with { State = CertificateState.Expired }, await certificates.Verify(certificate.Id));
     }
 
     [Fact]

@@ -88,6 +88,19 @@ public abstract class TransferSuite(GrainsOverStorage hub)
     }
 
     [Fact]
+    public async Task A_return_that_is_annulled_on_appeal_lets_the_transfer_go_on()
+    {
+        var town = await Town.BuildAsync(hub);
+        var member = await town.MemberAsync();
+        var id = await town.BringAsync(member, TransferState.Submitted);
+        Town.Ok(await town.Transfers.Do(await town.ActorAsync(town.FromOfficer), id, new ReturnTransfer(town.Request(), "不放人")));
+
+        Assert.Equal([Appeals.DecisionKind.Transfer], await Cases.Annulments.AnnulAllAsync(hub, await town.ActorAsync(member)));
+
+        Town.Ok(await town.AdvanceAsync(id, town.FromOfficer, TransferState.Submitted));
+    }
+
+    [Fact]
     public async Task Nobody_returns_a_case_without_a_reason_and_the_source_stays_responsible()
     {
         var town = await Town.BuildAsync(hub);

@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Cases;
+using Grains.Rules;
 using Storage;
 
 namespace Grains.Audit;
@@ -20,18 +22,21 @@ public sealed record AuditName(string Id, string Name);
 
 /// <summary>
 /// Reads the audit for officers above and for those whom it concerns. What members ask their branch in confidence
-/// (<c>consultation.*</c>) and whom they hide from (<c>privacy.*</c>) is not for offices above: it is left out. Throws where
-/// the database is away.
+/// (<c>consultation.*</c>) and whom they hide from (<c>privacy.*</c>) is not for offices above: it is left out. So are
+/// the lines of a case that involves the reader. Throws where the database is away.
 /// </summary>
 public sealed class AuditQueries(HubDatabase database) : IFeature
 {
     public const int Page = 50;
 
+    /// <summary>The detail of a case's line <c>a</c> begins with its id.</summary>
+    private static Sql CaseOfLine => $"substr(a.detail, 1, 25)";
+
     /// <summary>A page of what was done in the subtree, newest first.</summary>
     /// <param name="kind">An action or what stands before its dot; empty: everything.</param>
     /// <param name="before">Position below which the page begins; null: from the newest.</param>
     public Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
-        string path, string kind, long? from, long? to, long? before, CancellationToken cancellation) => database.Query<AuditEntry>($"""
+        Actor reader, string path, string kind, long? from, long? to, long? before, CancellationToken cancellation) => database.Query<AuditEntry>($"""
         select a.id, a.at, coalesce(who.name, contact.name, a.actor) as actor, a.action,
             coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, s.title, a.subject) as subject,
             a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id, coalesce(t.member, k.member, a.subject) as subject_id
@@ -51,6 +56,8 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
             and ({kind} = '' or a.action = {kind} or (a.action >= {kind + "."} and a.action < {kind + "/"}))
             and not (a.action >= 'consultation.' and a.action < 'consultation/')
             and not (a.action >= 'privacy.' and a.action < 'privacy/')
+            and not (a.action >= 'case.' and a.action < 'case/' and exists (
+                select 1 from case_file c where c.id = {CaseOfLine} and {CaseDesk.Involves(reader)}))
         order by a.id desc limit {Page}
         """, cancellation);
 
@@ -72,8 +79,14 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
                 and (a.subject = {member}
                     or exists (select 1 from selection_application c where c.member = {member} and c.selection = a.subject and c.at <= a.at)
                     or a.subject in (select gathering from roster_line where member = {member})
+                    or (a.action = {CaseActions.Look} and {CaseOfLine} in (select file from case_party where member = {member} and role in ({PartyRole.Owner}, {PartyRole.Party})))
                     or (a.action in ('duty.look', 'unseen.look', 'members.look', 'people.export', 'gap.members.look', 'ledger.look', 'ledger.export', 'result.look')
                         and a.subject in (select id from mine))
+                    or (a.action = 'activity.look' and a.detail in (select activity from activity_place where member = {member} and at <= a.at))
+                    or (a.action = 'project.look' and a.detail in (select project from project_place where member = {member} and at <= a.at))
+                    or (a.action = 'volunteering.stints.look' and a.subject in (select host from stint where member = {member} and at <= a.at))
+                    or (a.action = 'volunteering.short.look' and a.subject in (
+                        select case when n.kind = 'Group' then n.parent else n.id end from member m join node n on n.id = m.node where m.id = {member}))
                     or (a.action = 'transfer.pocket.look' and a.subject in (select id from mine) and exists (
                         select 1 from member m where m.id = {member} and {Transfers.PocketService.WasListed($"a.at")})))
             order by a.id desc limit {count}

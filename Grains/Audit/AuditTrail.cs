@@ -14,7 +14,7 @@ public sealed class AuditTrail(HubDatabase database) : IFeature
 {
     private const int Page = 50;
     /// <summary>Even the fact that these happened, and when, could give somebody away.</summary>
-    private static readonly string[] Confidential = ["consultation", "privacy", "dues", "funds", "evaluation", "report"];
+    private static readonly string[] Confidential = ["case", "consultation", "privacy", "dues", "funds", "evaluation", "report"];
 
     private static Sql Entries => $"""
         select a.id as position, a.hash, a.at, a.action, coalesce('operator:' || o.name, a.actor) as actor, a.subject,

@@ -84,7 +84,7 @@ public sealed class CardService(
     CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, HubCalendar calendar) : IFeature, IDueSource, IDesk
 {
     private const int MonthsMost = 6;
-    private const string Notice = "card";
+    internal const string Notice = "card";
     /// <summary>Cards that are ended at one turn of the clock; the others wait for the next.</summary>
     private const int EndedAtOnce = 200;
 

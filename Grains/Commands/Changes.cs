@@ -72,6 +72,9 @@ public sealed class Changes
         return DeskGrain.Follows(kind) ? TellDesk(node) : this;
     }
 
+    /// <summary>Tells everybody who has a page of places, slots, claims or marks open, wherever they belong.</summary>
+    public Changes TellOpenPages(string kind, string id) => Tell(MemberTelling.OpenPages, kind, id);
+
     /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
     public Changes TellDesk(string node)
     {

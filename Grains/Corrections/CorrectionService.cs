@@ -14,6 +14,7 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Time;
 using Grains.Training;
+using Grains.Volunteering;
 using Storage;
 using Storage.Queries;
 
@@ -38,6 +39,8 @@ public enum CorrectionField
     Hours,
     /// <summary>工号.</summary>
     StaffNumber,
+    /// <summary>The member's 一线 stints in one year.</summary>
+    Stints,
 }
 
 /// <summary>What became of a correction. The names are stored; never rename one.</summary>
@@ -53,6 +56,7 @@ public enum CorrectionState
 /// <summary>A member asks for a field to be put right.</summary>
 /// <param name="About">Of <see cref="CorrectionField.Figure"/>: the month and the figure, such as <c>2026-10/days</c>. It needs no more than that.
 /// Of <see cref="CorrectionField.Hours"/>: the year and the kind, such as <c>2026/lesson</c>.
+/// Of <see cref="CorrectionField.Stints"/>: <c>2026/stints</c>.
 /// Asked again after an answer, or where none came in time, it goes one level up, once.</param>
 public sealed record FileCorrection(string? RequestId, [property: JsonRequired] CorrectionField Field, [Optional] string? Wanted, [Optional] string? Reason, [Optional] string? About);
 
@@ -94,12 +98,12 @@ public sealed record Correction(
 /// </summary>
 public sealed class CorrectionService(
     CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, MonthLines months, Hours hours, HubCalendar calendar,
-    WorkingDays workingDays) : IFeature, IDueSource, IDesk
+    StintQueries stints, WorkingDays workingDays) : IFeature, IDueSource, IDesk
 {
     private const int ReasonMost = 500;
-    private const string Notice = "correction";
+    internal const string Notice = "correction";
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>
-    private static readonly TimeSpan Term = TimeSpan.FromDays(15);
+    internal static readonly TimeSpan Term = TimeSpan.FromDays(15);
     /// <summary>Who decides is reminded, once, of what nobody has answered for that long.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromDays(7);
     /// <summary>Working days in which a disputed figure is decided.</summary>
@@ -155,20 +159,20 @@ public sealed class CorrectionService(
             }
 
             var wanted = asked.Field == CorrectionField.Attendance ? await marks.Wanted(about, asked.Wanted) : "";
-        if (wanted is null || wanted == count)
-        {
-            return wanted is null ? Rulebook.CorrectionValue : Rulebook.CorrectionSame;
-        }
+            if (wanted is null || wanted == count)
+            {
+                return wanted is null ? Rulebook.CorrectionValue : Rulebook.CorrectionSame;
+            }
 
-        if (!IsReason(asked.Reason, needed: false))
+            if (!IsReason(asked.Reason, needed: false))
             {
                 return Rulebook.CorrectionReason;
             }
 
             var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id", default);
-            if (asked.Field == CorrectionField.Hours && before is [.., var last])
+            if (asked.Field is CorrectionField.Hours or CorrectionField.Stints && before is [.., var last])
             {
-                // Hours grow all year. Once the figure has changed, a dispute is a new matter and not an appeal.
+                // Hours and stints grow all year. Once the figure has changed, a dispute is a new matter and not an appeal.
                 before = last.State == CorrectionState.Open || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was) ? [last] : [];
             }
 
@@ -209,6 +213,11 @@ public sealed class CorrectionService(
         if (asked is { Field: CorrectionField.Attendance, About: var gathering })
         {
             return await marks.Of(gathering ?? "", member) is { } mark ? (gathering!, $"{mark}", await marks.EnteredBy(gathering!, member)) : null;
+        }
+
+        if (asked.Field == CorrectionField.Stints)
+        {
+            return await stints.Figure(member, asked.About);
         }
 
         if (asked.Field == CorrectionField.Hours)
@@ -273,16 +282,17 @@ public sealed class CorrectionService(
             var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}")
                 .Then(Touch(found.Field, found.About)).Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
             if (found.Field == CorrectionField.Attendance)
-        {
-            changes.May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
-            return asked.Apply ? changes.Then(await marks.Correct(by, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
-        }
+            {
+                changes.May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
+                return asked.Apply ? changes.Then(await marks.Correct(by, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
+            }
 
-        if (isFigure)
+            if (isFigure)
             {
                 // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
                 var was = hours.ParseFigure(found.About) is var (year, kind)
-                    ? (await hours.Figure(found.MemberId, year, kind)).Hours.ToString(CultureInfo.InvariantCulture) : found.Was;
+                    ? (await hours.Figure(found.MemberId, year, kind)).Hours.ToString(CultureInfo.InvariantCulture)
+                    : (await stints.Figure(found.MemberId, found.About))?.Count ?? found.Was;
                 var wanted = asked.Apply ? asked.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
                 return changes.Must($"update correction set was = {was}, wanted = {wanted} where id = {id}").May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
             }
@@ -368,7 +378,7 @@ public sealed class CorrectionService(
                 .Must($"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null")
                 .Audit(CorrectionActions.Remind, one.MemberId, $"{one.Id} {one.Field}")
                 .TellPage(one.Node, Notice, one.Id);
-            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(one.Path), IsAbove(one), keepers, one.MemberId))
+            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
             {
                 changes.Tell(member, Notice, one.Id);
             }
@@ -389,11 +399,11 @@ public sealed class CorrectionService(
         {which}
         """;
 
-    private static bool IsFigure(CorrectionField field) => field is CorrectionField.Figure or CorrectionField.Hours;
+    private static bool IsFigure(CorrectionField field) => field is CorrectionField.Figure or CorrectionField.Hours or CorrectionField.Stints;
 
     private static bool IsPossible(Correction dispute, double? figure) => figure is >= 0 && (dispute.Field == CorrectionField.Hours
         ? HourRules.IsWholeOrHalf(figure.Value) && figure <= HourRules.YearCap
-        : double.IsInteger(figure.Value) && figure <= MonthDispute.Maximum(dispute.About));
+        : double.IsInteger(figure.Value) && figure <= (dispute.Field == CorrectionField.Stints ? StintQueries.YearMost : MonthDispute.Maximum(dispute.About)));
 
     private static bool IsAbove(Correction correction) => correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
 

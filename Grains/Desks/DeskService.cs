@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Grains.Rules;
 using Grains.Time;
 using Storage;
@@ -13,7 +14,7 @@ namespace Grains.Desks;
 /// <param name="Until">When a line that was put off comes back.</param>
 public sealed record MatterView(
     MatterKind Kind, string Node, int Count, int Late, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due, bool Theirs, string? Variant, string? To,
-    DateTimeOffset? Until);
+    DateTimeOffset? Until, [property: JsonIgnore] bool Quiet);
 
 /// <summary>What waits for the caller, the least time left first, and what they have put off.</summary>
 public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
@@ -102,5 +103,5 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     private static MatterView LineOf(string node, Matter[] same, DateTimeOffset now, DateTimeOffset? until) => new(
         same[0].Kind, node, same.Length, same.Count(it => !it.Theirs && it.Due < now), same[0].Id, same[0].Title, same.Min(static it => it.Since),
         // What is late shows its deadline, even where something without one has waited longer.
-        same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due ?? same[0].Due, same[0].Theirs, same[0].Variant, same[0].To, until);
+        same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due ?? same[0].Due, same[0].Theirs, same[0].Variant, same[0].To, until, same.All(static it => it.Quiet || it.Theirs));
 }

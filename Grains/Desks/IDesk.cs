@@ -5,6 +5,8 @@ namespace Grains.Desks;
 /// <summary>Kinds of what may wait for an officer. Words of the protocol.</summary>
 public enum MatterKind
 {
+    /// <summary>An activity to find a host for, to host or to mark; a project to report on or to decide about; a stint to confirm.</summary>
+    Activity, Project, Stint,
     /// <summary>A branch's resolution on a person, and a request to leave members out of a base.</summary>
     Admission, Exclusion,
     /// <summary>A duty with nothing planned, one that was missed, a member who was not seen, and one who missed the last gathering.</summary>
@@ -13,7 +15,10 @@ public enum MatterKind
     Assessment, AuditProposal, BranchAudit, Finding,
     /// <summary>A measure of a task book, and a goal, debrief or objection in a secretary's file.</summary>
     Task, SecretaryFile,
-    Card, Census,
+    Card,
+    /// <summary>A case of any kind that runs on the engine of cases.</summary>
+    Case,
+    Census,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,
     /// <summary>A contract change to answer, an attestation to consent to, a selection to go on with, and a candidate's disputed score.</summary>
@@ -35,6 +40,8 @@ public enum MatterKind
     Visit,
     Lesson,
     Minutes,
+    /// <summary>For a 纪检委员: a passphrase to set, and what waits behind it.</summary>
+    Passphrase, Sealed,
     /// <summary>A study item to remove from another platform by hand.</summary>
     Platform,
     /// <summary>Agenda items that members have proposed.</summary>
@@ -53,6 +60,9 @@ public sealed record Matter(MatterKind Kind, string Id, string? Title, DateTimeO
 {
     /// <summary>It is somebody else's to do, so it is never ochre for this reader and never counts for the badge.</summary>
     public bool Theirs { get; init; }
+
+    /// <summary>Today it is no reason for the morning's digest.</summary>
+    public bool Quiet { get; init; }
 
     /// <summary>Where it waits, if the level above only looks on. For those who do not answer for this node, it is <see cref="Theirs"/>.</summary>
     public string? At { get; init; }

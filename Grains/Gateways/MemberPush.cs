@@ -16,6 +16,9 @@ public sealed record MemberPush(
 /// </summary>
 public static class MemberTelling
 {
+    /// <summary>Stands for everybody who has a page open that changes with other people's taps.</summary>
+    public const string OpenPages = "*";
+
     public static void Tell(this IGrainFactory grains, string member, MemberPush push) =>
         grains.Known<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key).Tell(member, push).Ignore();
 

@@ -203,10 +203,10 @@ internal sealed partial class GatheringGrain(
         async Task<Entry?> One(long seq) => (await store.Entries(Id, seq - 1, 1, CancellationToken.None)).SingleOrDefault();
     }
 
-    // A 联合活动 lists members as they come.
+    // A 联合活动 lists members as they come, and the live part of an activity those who got a place after it opened.
     private async ValueTask<IReadOnlyList<RosterLine>> Newcomers(Room room, RoomCommand[] commands)
     {
-        if (room is not { IsOpen: true, Charter.Type: GatheringType.JointActivity })
+        if (room is not { IsOpen: true, Charter: { Type: GatheringType.JointActivity } or { Activity: not null } })
         {
             return [];
         }

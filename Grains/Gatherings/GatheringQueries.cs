@@ -97,7 +97,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         .. (await database.Query<SummaryRow>($"""
             select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
                 g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
-                g.place, g.guests, g.proceedings, g.chaired, g.sms,
+                g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
                     select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1)) as present,
@@ -114,17 +114,17 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         (
             (g.frozen = 1 and exists (select 1 from roster_line r where r.gathering = g.id and r.member = {member}))
             or g.recorder = {member}
-            or ({SpansUnits} and exists (select 1 from member m where m.id = {member} and {Rosters.Invitation} is not null))
+            or ({ByList} and exists (select 1 from member m where m.id = {member} and {Rosters.Invitation} is not null))
             or (g.frozen = 0 and {OfCommittee} and exists (
                 select 1 from office o where o.member = {member} and o.node = g.node and {Rosters.CommitteePost} and {Rosters.Held($"g.opens_at")}))
-            or (g.frozen = 0 and not ({OfCommittee} or {SpansUnits}) and exists (
+            or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
                 select 1 from member m join node n on n.id = m.node
                 where m.id = {member} and n.dissolved_at is null
                     and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
                         and n.path < substr(g.node_path, 1, length(g.node_path) - 1) || '0'))
                     and (m.category in ('Full', 'Probationary', 'Disciplined')
                         or (g.activists = 1 and m.category in ('Activist', 'Applicant', 'Candidate')))))
-            or (g.frozen = 0 and not ({OfCommittee} or {SpansUnits}) and exists (
+            or (g.frozen = 0 and not ({OfCommittee} or {ByList}) and exists (
                 select 1 from membership s join node n on n.id = s.node join member m on m.id = s.member
                 where s.member = {member} and s.until is null and s.kind <> 'Home' and n.dissolved_at is null
                     and (n.id = g.node or (g.subtree = 1 and n.path >= g.node_path
@@ -137,7 +137,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
 
     private static Sql OfCommittee => $"g.type in ('BranchCommittee', 'PartyCommittee', 'DemocraticLife')";
 
-    private static Sql SpansUnits => $"g.type in ('Secretaries', 'JointActivity')";
+    private static Sql ByList => $"(g.type in ('Secretaries', 'JointActivity') or g.activity is not null)";
 
     private sealed class SummaryRow : GatheringData
     {

@@ -16,7 +16,7 @@ public static class RosterScope
     /// <remarks>An actor doesn't know the sector line. For kinds that span units, ask <see cref="GatheringQueries.Invited"/>.</remarks>
     public static bool? Covers(GatheringCharter charter, Actor actor)
     {
-        if (charter.Type.SpansUnits())
+        if (charter.InvitesByList())
         {
             return null;
         }

@@ -1,3 +1,4 @@
+using Grains.Activities;
 using Grains.Organisation.Tree;
 using Storage;
 
@@ -47,15 +48,18 @@ internal static class Rosters
     }
 
     /// <summary>Ids of the node and of everything attached to it on either line, each once.</summary>
-    public static Sql Units(GatheringCharter charter) => $"""
+    public static Sql Units(GatheringCharter charter) => Units(charter.Node, charter.NodePath);
+
+    /// <inheritdoc cref="Units(GatheringCharter)" />
+    public static Sql Units(string node, string path) => $"""
         with recursive line (id) as (
-            select id from node where id = {charter.Node}
+            select id from node where id = {node}
             union all
             select n.id from line l join node n on n.sector_parent = l.id or (n.parent = l.id and n.sector_parent is null)
             where n.dissolved_at is null)
         select id from line
         union
-        select id from node where path >= {charter.NodePath} and path < {Paths.End(charter.NodePath)} and dissolved_at is null
+        select id from node where path >= {path} and path < {Paths.End(path)} and dissolved_at is null
         """;
 
     /// <summary>Whether the unit <c>n</c> should send somebody but has neither a secretary nor a deputy.</summary>
@@ -76,6 +80,7 @@ internal static class Rosters
                 select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
                 where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
             when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u where u.gathering = g.id and u.node = m.node) then 0
+            when g.activity is not null and m.id in ({ActivityRooms.Placed($"g.activity", $"g.opens_at")}) then 0
         end
         """;
 
@@ -99,6 +104,7 @@ internal static class Rosters
 
     private static Sql Ties(GatheringCharter charter) => charter.Type switch
     {
+        _ when charter.Activity is not null => ActivityRooms.Ties(charter),
         var type when type.IsCommittee() => Committee(charter),
         var type when type.SpansUnits() => DelegatesAndSeats(charter, Held($"{charter.OpensAt}")),
         _ => Members(charter),

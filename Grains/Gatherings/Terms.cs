@@ -37,6 +37,13 @@ public sealed record GatheringCharter(
     [Id(15)]
     public bool Guests { get; init; }
 
+    /// <summary>The activity whose live part it is. Its roster is then who has a place there.</summary>
+    [Id(16)]
+    public string? Activity { get; init; }
+
+    /// <summary>Only the database knows who is invited: see <see cref="GatheringQueries.Invited"/>.</summary>
+    public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
+
     /// <summary>Without the choices that its kind doesn't leave to the caller.</summary>
     public GatheringCharter ByKind() => this with
     {

@@ -338,6 +338,7 @@ public sealed partial class Dispatcher(
             ['g', '-', ..] when lines[0].Urgency == Urgency.Meeting => $"/meeting/{said}",
             ['g', '-', ..] => $"/room/{said}",
             ['c', '-', ..] or Study.ReadingReminders.Place => "/",
+            ['c', 's', '-', ..] => Cases.CaseRow.PathOf(lines[0].Place),
             ['q', '-', ..] => $"/ask/{lines[0].Place}",
             ['s', '-', ..] => $"/study/{said}",
             ['t', '-', ..] => $"/transfer/{lines[0].Place}",

@@ -53,7 +53,7 @@ public sealed class MorningDigest(
         foreach (var (member, officer) in await organisation.Actors([.. officers], CancellationToken.None))
         {
             // What was put off, or is somebody else's to do, rings no phone.
-            if (Array.Exists((await desk.Read(officer)).Matters, static it => !it.Theirs))
+            if (Array.Exists((await desk.Read(officer)).Matters, static it => !it.Theirs && !it.Quiet))
             {
                 // One moment for all: what reads alike is handed over together.
                 await database.Execute($"""

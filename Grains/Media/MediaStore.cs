@@ -115,6 +115,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                     and e.body like '%"media":"' || m.id || '"%')
             and not exists (select 1 from meeting_paper e where e.media = m.id)
             and not exists (select 1 from fund_entry e where e.attachment = m.id)
+            and not exists (select 1 from project_picture e where e.media = m.id)
             and not exists (select 1 from transfer_paper e where e.transfer = m.transfer and e.media = m.id)
             and not exists (select 1 from lesson e where e.media = m.id)
         order by m.created_at limit @Count

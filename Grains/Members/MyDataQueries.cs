@@ -162,6 +162,27 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("bulletinNames", "党务公开中的署名", ["bulletin_name"], """
             select b.title, x.agreed, x.at from bulletin_name x join bulletin b on b.id = x.bulletin where x.member = @Member order by x.at
             """),
+        new("activities", "活动报名", ["activity_place"], """
+            select a.title, p.choice + 1 as task, p.placed, p.at from activity_place p join activity a on a.id = p.activity where p.member = @Member order by p.at
+            """),
+        new("proposedActivities", "提议的活动", ["activity"], """
+            select title, about, state, reason, at from activity where proposer = @Member order by at
+            """),
+        new("juries", "竞办评分", ["activity_juror", "activity_mark"], """
+            select a.title, n.name as organisation, k.marks, k.at
+            from activity_juror j join activity a on a.id = j.activity left join activity_mark k on k.activity = j.activity and k.member = j.member left join node n on n.id = k.node
+            where j.member = @Member order by a.at, n.name
+            """),
+        new("activityNotices", "活动和项目通知", ["activity_notice"], """
+            select title, news, at from activity_notice where member = @Member order by at
+            """),
+        new("projects", "参加的项目", ["project_place"], """
+            select j.title, p.at from project_place p join project j on j.id = p.project where p.member = @Member order by p.at
+            """),
+        new("stints", "志愿服务", ["stint"], """
+            select s.day, s.work, n.name as organisation, s.minutes, s.front_line, s.state, s.answer, s.decided_at from stint s join node n on n.id = s.host
+            where s.member = @Member order by s.day, s.at
+            """),
         new("putOff", "工作台暂缓的事项", ["desk_put_off"], """
             select kind, until from desk_put_off where member = @Member order by until
             """),
@@ -213,6 +234,19 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             """),
         new("followedSuggestions", "关注的建议", ["suggestion_follower"], """
             select suggestion, at from suggestion_follower where member = @Member order by at
+            """),
+        new("cases", "诉求", ["case_file", "case_party", "case_appeal"], """
+            select c.kind, c.subject, p.role, c.filed_at, c.state, c.ending, c.closed_at, a.kind as decision, a.state as decision_state
+            from case_party p join case_file c on c.id = p.file left join case_appeal a on a.file = c.id
+            where p.member = @Member and p.role in ('Owner', 'Party', 'Follower') order by c.filed_at
+            """),
+        new("caseTexts", "诉求里写的话", ["case_entry"], """
+            select c.subject, e.at, e.step, e.text from case_party p join case_file c on c.id = p.file join case_entry e on e.file = p.file and e.side = p.side
+            where p.member = @Member and p.role in ('Owner', 'Party') order by e.at, e.seq
+            """),
+        new("caseAnswers", "诉求的答复", ["case_answer"], """
+            select c.subject, a.version, a.at, a.outcome, a.findings, a.decision, a.rule, a.remedy from case_party p join case_file c on c.id = p.file join case_answer a on a.file = p.file
+            where p.member = @Member and p.role = 'Owner' order by a.at, a.version
             """),
         new("corrections", "更正申请", ["correction"], """
             select field, about, was, wanted, reason, filed_at, state, answer, decided_at from correction where member = @Member order by filed_at

@@ -86,7 +86,7 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
             """, cancellation);
 
     /// <summary>
-    /// What waits for the member in chats, gatherings, consultations, censuses and transfers: of each place the latest of its kind, for as
+    /// What waits for the member in chats, gatherings, consultations, cases, censuses and transfers: of each place the latest of its kind, for as
     /// long as phones would ring for it. What was answered below an item comes with the week's reading.
     /// </summary>
     public async Task<IEnumerable<Waiting>> Waits(string member, DateTimeOffset now, CancellationToken cancellation) => (await database.Query<Waiting>($"""
@@ -96,6 +96,7 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
                     when i.urgency = {Urgency.Meeting} then case when g.state = 'Planned' then g.topic end
                     when m.seq is null then coalesce(
                         (select q.subject from consultation q where q.id = i.place and q.member <> i.member and q.waiting_since is not null),
+                        (select '' from case_file c where c.id = i.place),
                         (select f.target_name from transfer f where f.id = i.place and f.member = i.member),
                         ({CensusService.Waiting(now)}))
                     when {PersonalCall.IsHidden} then null

@@ -59,7 +59,7 @@ public static class OfficeRules
 
     // Committee posts take the right to stand for election, which hangs on the formal relation; posts of work do not. But
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
-    private static Refusal? AskHolder(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isBelow) =>
+    internal static Refusal? AskHolder(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isBelow) =>
         role == Role.Instructor && !Rights.IsPartyMember(category) ? Rulebook.RightNotMember
         : role == Role.Finance && !Rights.IsPartyMember(category) ? Rulebook.OfficeFinance
         : role != Role.Instructor && !isBelow ? Rulebook.OfficePlace

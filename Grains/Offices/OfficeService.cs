@@ -86,7 +86,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
 
             return Change(own ? OfficeActions.Resign : OfficeActions.Dismiss, node, running!.Member, running.Role)
                 .Must($"""
-                    update office set until = {now}, ended_at = {now}, ended_by = {by.Member}, ended_why = {(own ? "resigned" : "dismissed")}
+                    update office set term_until = until, until = {now}, ended_at = {now}, ended_by = {by.Member}, ended_why = {(own ? "resigned" : "dismissed")}
                     where member = {running.Member} and node = {node} and role = {running.Role} and since = {running.Since}
                         and ended_at is null and (until is null or until > {now})
                     """)

@@ -17,7 +17,7 @@ public sealed class Traces(HubDatabase database, RetentionPolicies policies) : I
         return
         [
             Expiry.Rows(database, DataKind.Sessions, sessions, "session", "expires_at", $"expires_at < {sessions.Before(now)}") with { Oldest = expired },
-            .. ((string[])["inbox", "reach", "channel_minute"]).Select(table => Expiry.Rows(database, DataKind.Inbox, Told, table, "at", $"at < {Told.Before(now)}")),
+            .. ((string[])["inbox", "activity_notice", "reach", "channel_minute"]).Select(table => Expiry.Rows(database, DataKind.Inbox, Told, table, "at", $"at < {Told.Before(now)}")),
             Expiry.Rows(database, DataKind.Inbox, Told, "address_code", "at", $"at < {yesterday}"),
             .. ((string[])["reading", "quiz_answer"]).Select(table => Expiry.Rows(database, DataKind.Reading, Read, table, "day", $"day < {firstDay}")),
             Expiry.Rows(database, DataKind.Reading, Read, "study_opened", "at", $"at < {Read.Before(now)}"),

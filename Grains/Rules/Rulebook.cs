@@ -690,6 +690,96 @@ public static class Rulebook
     public static readonly Refusal TrainingPassed = new("training.passed", "你已经通过了。", "You have already passed.");
     public static readonly Refusal TrainingHandedIn = new("training.handed-in", "已经交卷，不能再改答案。", "The exam has been handed in, so answers can't be changed.");
 
+    // Cases and appeals
+    public static readonly Refusal CaseText = new("case.text", "请填写内容，最多 4000 个字。", "Write something, in at most 4,000 characters.", 400);
+    public static readonly Refusal CaseSubject = new("case.subject", "请用一句话写明是什么事，最多 100 个字。", "Say what it is about, in at most 100 characters.", 400);
+    public static readonly Refusal CaseReaders = new("case.readers", "请选择这段话给谁看。", "Choose who reads this text.", 400);
+    public static readonly Refusal CaseAnswer = new("case.answer", "答复须写明结论、查明的情况、决定、依据和下一步可以怎么做，每项最多 4000 个字。", "An answer needs its outcome, the findings, the decision, the rule and what the filer can do next, each in at most 4,000 characters.", 400);
+    public static readonly Refusal CaseDecline = new("case.decline", "不予受理须写明理由，以及应当找哪个单位。", "Declining needs a reason and the name of the body that is responsible.", 400);
+    public static readonly Refusal CasesOpen = new("case.too-many", "同一类事项最多同时办 5 件，请等其中一件办结。", "You can have 5 open cases of a kind. Wait until one of them is closed.");
+    public static readonly Refusal CaseFull = new("case.full", "你在这件事里的留言已满 100 条。", "You have written 100 texts in this case, which is the limit.");
+    public static readonly Refusal CaseNoDesk = new("case.no-desk", "系统内没有与此事无关的负责人可以办理。请向上一级党委或纪委反映，或拨打 12388。", "Everybody in the hub who could handle this is involved. Turn to the Party committee or the discipline inspection commission above, or call 12388.");
+    public static readonly Refusal CaseDeskOnly = new("case.desk-only", "这一步由承办方来做。", "This step is for those who handle the case.", 403);
+    public static readonly Refusal CaseFilerOnly = new("case.filer-only", "这一步只有提出的人能做。", "Only the person who filed the case can do this.", 403);
+    public static readonly Refusal CaseTaken = new("case.taken", "这件事已由另一位同志接手。", "Another officer has taken this case.");
+    public static readonly Refusal CaseMovedOn = new("case.moved-on", "现在不能做这一步，请看最新进展。", "This can't be done now. Look at where the case stands.");
+    public static readonly Refusal AppealDecision = new("appeal.decision", "请选择决定的种类、作出决定的组织和日期，日期不能晚于今天。", "Choose the kind of decision, the body that made it and its date, which cannot be after today.", 400);
+    public static readonly Refusal AppealExtend = new("appeal.extend", "只能在到期前延期一次；对处分的申诉不能延期。", "The limit can be extended once, before it ends, and never for an appeal against a sanction.");
+    public static readonly Refusal AppealUndo = new("appeal.undo", "情况已经变化，原状无法恢复，比如职务已另有人担任，或已有新的申请在办。请改为退回重新处理。", "Things have changed, so the decision cannot be undone: somebody else may hold the post, or a new request may be running. Send it back instead.");
+    public static readonly Refusal AppealAnnulled = new("appeal.annulled", "原决定已经撤销，不能再恢复。", "The decision has been annulled and cannot be brought back.");
+    public static readonly Refusal CaseLimitValues = new("case.limit-values", "时限为 1 至 365 天，最早明天、最晚两年内生效，并写明依据（500 字以内）。", "Choose 1 to 365 days and a start from tomorrow and within two years, and name the source in at most 500 characters.", 400);
+
+    // Confidential reports
+    public static readonly Refusal DisclosureText = new("disclosure.text", "请填写内容，最多 4000 个字。", "A text of up to 4,000 characters is needed.", 400);
+    public static readonly Refusal DisclosureWhom = new("disclosure.whom", "请填写单位。最多写 5 个人，每项不超过 100 个字。", "Name the unit. You can name up to 5 people, and each line can have up to 100 characters.", 400);
+    public static readonly Refusal DisclosureNoReader = new("disclosure.no-reader", "本系统里没有可以受理的纪检委员，内容没有保存。请拨打全国举报电话 12388。", "Nobody in this hub may read this report, so nothing was stored. Please call the national hotline, 12388.");
+    public static readonly Refusal DisclosurePicture = new("disclosure.picture", "只能上传 JPEG、PNG 或 WebP 图片。文件会带上作者的名字，请拍照后上传。", "Only JPEG, PNG and WebP pictures are taken. Document files name their author, so photograph them instead.", 400);
+    public static readonly Refusal DisclosurePictures = new("disclosure.pictures", "最多 20 张图片。", "A report can have up to 20 pictures.");
+    public static readonly Refusal DisclosureCrowded = new("disclosure.crowded", "现在收不了更多图片。文字已经保存，请过了下一个整点再凭查询码补传。", "No more pictures can be taken right now. Your text is stored. Add them with your code after the next full hour.");
+    public static readonly Refusal DisclosureFull = new("disclosure.full", "往来已经有 100 条，不能再写了。", "There are 100 messages already, so no more can be added.");
+    public static readonly Refusal DisclosurePassphrase = new("disclosure.passphrase", "口令或恢复码不对。", "The passphrase or recovery code is wrong.", 400);
+    public static readonly Refusal DisclosureWeak = new("disclosure.weak", "口令至少 14 个字符，不能容易猜到，也不能和登录密码相同。可以用几个不相干的词。", "A passphrase needs at least 14 characters, must be hard to guess and must differ from your password. Try a few unrelated words.", 400);
+    public static readonly Refusal DisclosureUnconfirmed = new("disclosure.unconfirmed", "你的登录码是别人发的。请先让另一位干部确认账号在你本人手里，再重新开始。", "An officer issued your sign-in code. Another officer has to confirm that the account is in your hands before you can start anew.", 403);
+    public static readonly Refusal DisclosureLocked = new("disclosure.locked", "已经锁定，请重新输入口令。", "This is locked. Enter your passphrase again.", 403);
+    public static readonly Refusal DisclosureState = new("disclosure.state", "现在不能做这一步，可能有同事刚办过。请重新打开看看。", "This step isn't possible now. A colleague may just have acted, so open it again.");
+    public static readonly Refusal DisclosureBarred = new("disclosure.barred", "不能转给被举报人所在或者管得到的组织。", "It can't go to a body that the accused belongs to or is above.");
+    public static readonly Refusal DisclosureNoDesk = new("disclosure.no-desk", "那个组织没有可以看这一件的纪检委员，请另选一个。", "That body has no discipline inspector who may read this. Choose another.");
+    public static readonly Refusal DisclosureQuoted = new("disclosure.quoted", "摘要里有举报人的姓名、联系方式或者原话。请用自己的话重写。", "The fact sheet has the reporter's name, contact or own words in it. Put it in your own words.", 400);
+    public static readonly Refusal DisclosureSheet = new("disclosure.sheet", "原件不能打印或转出，请先写事实摘要。", "The original can't be printed or sent out. Write the fact sheet first.");
+    public static readonly Refusal DisclosureChanged = new("disclosure.changed", "刚刚有过改动，请刷新后再试。", "This has just been changed. Reload and try again.");
+    public static readonly Refusal DisclosurePolicy = new("disclosure.policy", "间隔的小时数要能整除 24，保存 1 到 30 年，最早从明天起生效。", "The hours have to divide 24, keys are kept for 1 to 30 years, and a change applies from tomorrow at the earliest.", 400);
+
+    // The service desk
+
+    // Mediation, the forum and secretaries who help each other
+
+    // Duty, appointments and venues
+
+    // Activities, projects and volunteering
+    public static readonly Refusal ActivityText = new("activity.text", "名称和地点要填写，各不超过 60 个字；说明不超过 4000 个字。", "Fill in the required texts: names and places have at most 60 characters, descriptions at most 4,000.", 400);
+    public static readonly Refusal ActivityOptions = new("activity.options", "一个活动有 1 至 3 个任务或场次，每个 1 至 2000 个名额。", "An activity has 1 to 3 tasks or times, each with 1 to 2,000 places.", 400);
+    public static readonly Refusal ActivityTime = new("activity.time", "请选择今后一年内的时间；结束要晚于开始，一场最长 7 天。", "Choose a time within the coming year. It has to end after it begins, and lasts 7 days at most.", 400);
+    public static readonly Refusal ActivityHousehold = new("activity.household", "救助活动不写受助家庭的姓名、门牌和证件号码，请删去后再提交。", "Households that are helped are never named. Remove their names, flat numbers and identity numbers.", 400);
+    public static readonly Refusal ActivityProposals = new("activity.proposals", "你已有 5 个活动提议在等答复，请等答复后再提。", "Five of your proposals are waiting already. Please wait for an answer first.");
+    public static readonly Refusal ActivityOver = new("activity.over", "这个活动已经结束或取消。", "This activity is over, or was cancelled.");
+    public static readonly Refusal ActivityChanged = new("activity.changed", "别人刚处理过这个活动，请看过最新情况再操作。", "Somebody has just changed this activity. Look at how it stands now.");
+    public static readonly Refusal ActivityTaken = new("activity.taken", "已经有人报名：名额不能少于已报人数，也不能改为仅限党员。", "People have signed up, so their places must remain and it cannot become members only.");
+    public static readonly Refusal ActivityReason = new("activity.reason", "请写明理由，最多 4000 个字。", "Give a reason, in at most 4,000 characters.", 400);
+    public static readonly Refusal ActivityNotOpen = new("activity.not-open", "现在不能报名：还没有承办单位，或已经取消。", "You cannot sign up now: it has no host yet, or was cancelled.");
+    public static readonly Refusal ActivityMembersOnly = new("activity.members-only", "这个活动仅限党员参加。", "This activity is for Party members only.", 403);
+    public static readonly Refusal ActivityNoUnits = new("activity.no-units", "下面没有可以轮值的单位，请换一种方式。", "No unit below can take a turn. Choose another way.");
+    public static readonly Refusal ActivityJoint = new("activity.joint", "合办要 2 至 6 个不同的单位，每个都要有负责人。", "Joint hosting needs 2 to 6 different units, each with an officer.", 400);
+    public static readonly Refusal ActivityClaimed = new("activity.claimed", "这个活动已有单位承办，页面上写着是哪一个。", "Another unit hosts this activity already; the page says which.");
+    public static readonly Refusal ActivityNotAsked = new("activity.not-asked", "这个活动现在没有请你的单位承办。", "Your unit is not being asked to host this activity.");
+    public static readonly Refusal ActivityRoom = new("activity.room", "活动开始前 30 分钟到结束之间，才能开始闪聚。", "The gathering can open from 30 minutes before the activity until its end.");
+    public static readonly Refusal BidCriteria = new("bid.criteria", "评分标准要 3 至 6 项，各有名称，权重合计 100。", "Name 3 to 6 criteria, with weights that add up to 100.", 400);
+    public static readonly Refusal BidDeadline = new("bid.deadline", "截止时间要晚于现在、早于活动；已定的评分时间只能延后。", "The deadline lies between now and the activity. The time for marking can only be extended.", 400);
+    public static readonly Refusal BidClosed = new("bid.closed", "已经截止，不能再提交。", "The deadline has passed.");
+    public static readonly Refusal BidUnknown = new("bid.unknown", "请从竞办的单位里选择。", "Choose one of the bidding units.", 400);
+    public static readonly Refusal BidJurors = new("bid.jurors", "评委要 3 至 15 位在任的同志，不能来自竞办单位。", "Name 3 to 15 jurors who hold a post, none from a bidding unit.", 400);
+    public static readonly Refusal BidMarkRange = new("bid.marks", "每项标准打 0 至 10 的整数分。", "Give each criterion a whole mark from 0 to 10.", 400);
+    public static readonly Refusal BidMarked = new("bid.marked", "你已经给这份方案打过分，不能再改。", "You have marked this bid already, and marks are final.");
+    public static readonly Refusal BidMarking = new("bid.marking", "还有评委没打完分。请等他们打完，或等评分截止。", "Some jurors are still marking. Wait for them, or for the deadline.");
+    public static readonly Refusal BidTooFew = new("bid.too-few", "给全部方案打完分的评委不足 3 位。请增补评委或延长时间。", "Fewer than 3 jurors have marked every bid. Add jurors or extend the time.");
+    public static readonly Refusal BidReason = new("bid.reason", "选的不是排第一的方案，请写明理由。所有竞办单位都会收到。", "This bid is not the first. Give the reason; all bidders will get it.", 400);
+    public static readonly Refusal ProjectPlaces = new("project.places", "名额是 0 至 2000 个。", "A project has 0 to 2,000 places.", 400);
+    public static readonly Refusal ProjectSteps = new("project.steps", "节点最多 60 个，各有名称，日期不重复，在明天起的 5 年内。", "Give up to 60 steps, each with a name and a date of its own, from tomorrow and within 5 years.", 400);
+    public static readonly Refusal ProjectClaimed = new("project.claimed", "别的单位先认领了，页面上写着是哪一个。", "Another unit claimed it first; the page says which.");
+    public static readonly Refusal ProjectChanged = new("project.changed", "这个项目的情况刚有变化，请看过再操作。", "This project has just changed. Look at how it stands now.");
+    public static readonly Refusal ProjectsOpen = new("project.open", "一个单位最多同时有 3 个项目。请先完成或退回一个。", "A unit can have 3 projects at a time. Finish or return one first.");
+    public static readonly Refusal ProjectReport = new("project.report", "请写明进展（最多 4000 个字），并附 1 至 9 张照片。", "Describe the progress in at most 4,000 characters, and add 1 to 9 pictures.", 400);
+    public static readonly Refusal ProjectFull = new("project.full", "名额已满。", "All places are taken.");
+    public static readonly Refusal StintFacts = new("stint.facts", "请写明做了什么（最多 60 个字）、过去一年内的日期，以及不含路途的时长（最多 16 小时）。", "Say what was done in at most 60 characters, on a day of the past year, and for how long without travel (16 hours at most).", 400);
+    public static readonly Refusal StintHost = new("stint.host", "请选择组织这次服务的单位。", "Choose the unit that hosted it.", 400);
+    public static readonly Refusal StintTwice = new("stint.twice", "这次服务已经登记过了。", "This stint has been entered already.");
+    public static readonly Refusal StintsOpen = new("stint.open", "你已有 5 次服务在等确认，请等确认后再登记。", "Five of your stints are waiting to be confirmed. Please wait for those first.");
+    public static readonly Refusal StintOwn = new("stint.own", "自己的服务要由别的负责人确认。", "Another officer has to confirm your own stint.", 403);
+    public static readonly Refusal StintPeople = new("stint.people", "请从有名额的人里选择。", "Choose among the people who had a place.", 400);
+    public static readonly Refusal StintDecided = new("stint.decided", "这次服务刚有人处理过，请看最新情况。", "Somebody has just dealt with this stint. Look at how it stands now.");
+    public static readonly Refusal QuotaFigures = new("quota.figures", "每年 0 至 24 次，每次至少 0.5 至 8 小时，并写明依据（60 个字以内）。", "Choose 0 to 24 stints a year and a least length of 0.5 to 8 hours, and name the source in at most 60 characters.", 400);
+    public static readonly Refusal QuotaYear = new("quota.year", "修改从明年起生效。只有还没有定额的单位，可以从今年算起。", "A change applies from next year. Only a unit without a quota can begin with this one.", 400);
+    public static readonly Refusal QuotaChanged = new("quota.changed", "别人刚改过这项规定，请看过新的一版再改。", "Somebody has just changed this. Look at the new version first.");
+
     // Settings
     public static readonly Refusal SettingLocked = new("setting.locked", "这项设置只能在服务器上修改。", "This setting can only be changed on the server.");
     public static readonly Refusal SettingChanged = new("setting.changed", "这项设置刚被别人改过，请先看看现在的值。", "Somebody else has just changed this setting. Look at its new value first.");

@@ -31,4 +31,22 @@ public sealed class WorkingDays(HubCalendar calendar, IEnumerable<DateOnly> holi
 
         return calendar.At(day.AddDays(1), TimeOnly.MinValue);
     }
+
+    /// <summary>24:00 of the limit's last day. The day of <paramref name="from"/> does not count.</summary>
+    public DateTimeOffset EndOf(DateTimeOffset from, Limit limit) => limit.Unit switch
+    {
+        LimitUnit.WorkingDays => EndOf(from, limit.Count),
+        LimitUnit.CalendarDays => calendar.At(calendar.DateOf(from).AddDays(limit.Count + 1), TimeOnly.MinValue),
+        _ => calendar.At(calendar.DateOf(from).AddMonths(limit.Count).AddDays(1), TimeOnly.MinValue),
+    };
+
+    /// <summary>A deadline at 24:00, moved by so much.</summary>
+    public DateTimeOffset Later(DateTimeOffset deadline, Limit by) => by.Count == 0 ? deadline : EndOf(deadline.AddTicks(-1), by);
+
+    /// <summary>Working days after the day of <paramref name="from"/>, up to and with the day of <paramref name="to"/>.</summary>
+    public int Between(DateTimeOffset from, DateTimeOffset to)
+    {
+        var first = calendar.DateOf(from);
+        return Enumerable.Range(1, Math.Max(0, calendar.DateOf(to).DayNumber - first.DayNumber)).Count(days => IsWorking(first.AddDays(days)));
+    }
 }

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Corrections;
 using Grains.Gatherings;
 using Grains.Months;
 using Grains.Organisation;
@@ -14,7 +15,7 @@ public sealed record BranchSession(string Id, string Topic, GatheringType Type, 
 
 /// <summary>A member's hours so far in the year.</summary>
 /// <param name="Offered">The open classes this member has already been offered.</param>
-public sealed record MemberHours(string Member, string Name, double Hours, int? Target, ExemptionGround? Exemption, string[] Offered);
+public sealed record MemberHours(string Member, string Name, double Hours, int? Target, ExemptionGround? Exemption, string[] Offered, bool Disputed);
 
 /// <summary>The secretary's month. People are listed by name, never by a figure.</summary>
 /// <param name="Classes">What can be offered.</param>
@@ -27,7 +28,7 @@ public sealed record OfferClass(string? RequestId, string? Class, string[]? Memb
 public sealed record ExemptMember(string? RequestId, string? Member, ExemptionGround? Ground = null);
 
 /// <summary>A branch looks after its own members' hours. The level above gets no list of names.</summary>
-public sealed class BranchHours(CommandRunner commands, HubDatabase database, Hours hours, ClassQueries classes, HubCalendar calendar) : IFeature
+public sealed class BranchHours(CommandRunner commands, HubDatabase database, Hours hours, ClassQueries classes, OpenDisputes disputes, HubCalendar calendar) : IFeature
 {
     private const int BatchSize = 400;
 
@@ -40,11 +41,12 @@ public sealed class BranchHours(CommandRunner commands, HubDatabase database, Ho
 
         var open = await classes.OpenTo(by, node);
         var offered = await Offers(node, [.. open.Select(static it => it.Id)]);
+        var disputed = await disputes.OfHours(month.First.Year);
         var people = new List<MemberHours>();
         foreach (var batch in (await database.Query<(string Id, string Name)>($"select id, name from member where id in ({Members(node)}) order by name, id")).Chunk(BatchSize))
         {
             var years = await hours.Of([.. batch.Select(static it => it.Id)], month.First.Year);
-            people.AddRange(batch.Select(it => new MemberHours(it.Id, it.Name, years[it.Id].Hours, years[it.Id].Target, years[it.Id].Exemption, [.. offered[it.Id]])));
+            people.AddRange(batch.Select(it => new MemberHours(it.Id, it.Name, years[it.Id].Hours, years[it.Id].Target, years[it.Id].Exemption, [.. offered[it.Id]], disputed.Contains(it.Id))));
         }
 
         return new BranchMonth(

@@ -22,7 +22,7 @@ public sealed record RevokeCertificate(string? RequestId, string? Member, string
 public sealed class Certificates(CommandRunner commands, HubDatabase database, ClassStore store, TrainingPolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
 {
     private const int BatchSize = 200;
-    private static readonly TimeSpan ReminderLead = TimeSpan.FromDays(60);
+    internal static readonly TimeSpan ReminderLead = TimeSpan.FromDays(60);
 
     public Task<IReadOnlyList<Certificate>> OfMember(string member) => Query($"t.member = {member}");
 

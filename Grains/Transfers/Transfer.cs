@@ -252,11 +252,11 @@ public sealed class TransferOptions
     [Between(1, 3_600)]
     public TimeSpan FilingRetry { get; set; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Public holidays on a weekday, as yyyy-MM-dd. Default none: the list of each year is published late in the year before.</summary>
+    /// <summary>The former key of <see cref="Time.CalendarOptions.Holidays"/>. Its days count as if they stood there.</summary>
     [Applies(Applies.AfterRestart)]
     public IList<DateOnly> Holidays { get; set; } = [];
 
-    /// <summary>Saturdays and Sundays that are worked in exchange for a holiday. Default none.</summary>
+    /// <summary>The former key of <see cref="Time.CalendarOptions.WorkedWeekends"/>.</summary>
     [Applies(Applies.AfterRestart)]
     public IList<DateOnly> WorkedWeekends { get; set; } = [];
 }

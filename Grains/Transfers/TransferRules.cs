@@ -81,6 +81,10 @@ internal sealed class TransferRules(
         : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id) ? Rulebook.TransferHands
         : new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}").Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
 
+    /// <summary>Its return was annulled on appeal: it waits again in the state in which it was returned.</summary>
+    public Changes Resume(Actor reviewer, TransferState state) => new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}")
+        .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = now.AddDays(TransferLimits.ExpiryDays) }, reviewer, "", state));
+
     /// <summary>Both addressees have receipted.</summary>
     public Changes File() => Save(it with { State = TransferState.Filed, Since = now, ClosedAt = now }, null, ("filed", TransferState.Filed, "", ""));
 

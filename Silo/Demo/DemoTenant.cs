@@ -12,7 +12,7 @@ namespace Silo.Demo;
 
 /// <summary>
 /// The demo tenant: written once into an empty database, by the way any import goes. Only the headquarters' secretary and finance officer,
-/// three members, a branch's secretary and deputy, the group's secretary, who operates the hub, and the secretary of the branch beside can sign in; their passwords are
+/// three members, a branch's secretary and deputy, the group's secretary, who operates the hub, two 纪检委员 and the secretary of the branch beside can sign in; their passwords are
 /// random for each data folder and kept there.
 /// </summary>
 internal static class DemoTenant
@@ -55,6 +55,7 @@ internal static class DemoTenant
         await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
+        await new DemoActivities(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await new DemoElections(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await new DemoDuties(plan, TimeProvider.System.GetUtcNow()).RecordAsync(database, registered.Node, absent: signIns[2].Number);
         await new DemoContacts(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
@@ -63,6 +64,7 @@ internal static class DemoTenant
         await DemoReflections.WriteAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoLessons.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoMonth.RecordAsync(database, registered.Node, TimeProvider.System.GetUtcNow());
+        await DemoDisclosures.FileAsync(database, plan, [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))]);
         await DemoOutreach.RecordAsync(database, plan, enterprises, plan.Members.First(member => member.Number == signIns[2].Number), TimeProvider.System.GetUtcNow());
         await new DemoAssessments(plan, plan.Nodes.First(node => node.Id == registered.Node), TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await GivePhonesAsync(database);
@@ -131,6 +133,8 @@ internal static class DemoTenant
         yield return ("finance officer of the headquarters 财务", Holder(Role.Finance, headquarters.Id));
         // The committee needs a second scrutineer to approve an admission.
         yield return ("headquarters deputy 副书记", Holder(Role.Deputy, headquarters.Id));
+        yield return ($"headquarters inspector, passphrase \"{DemoDisclosures.Passphrase}\" 纪检委员", Holder(Role.Discipline, headquarters.Id));
+        yield return ("group inspector, same passphrase 集团纪检委员", Holder(Role.Discipline, root.Id));
 
         RosterMember Holder(Role role, string node)
         {

@@ -1,7 +1,10 @@
+using System.Diagnostics;
+using OpenTelemetry;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Storage.Journal;
+using Web.Disclosures;
 using Web.Live.Node;
 using Web.Telemetry;
 
@@ -30,8 +33,21 @@ internal static class OtlpExport
         {
             builder.Services.AddOpenTelemetry()
                 .ConfigureResource(static resource => resource.AddService(Name, serviceVersion: typeof(OtlpExport).Assembly.GetName().Version?.ToString(3)))
-                .WithMetrics(static metrics => metrics.AddMeter([MetricBoard.OwnPrefix + "*", Orleans, .. MetricBoard.Others]).AddOtlpExporter())
-                .WithTracing(static traces => traces.AddSource(Sources).AddOtlpExporter());
+                .WithMetrics(static metrics => metrics.AddMeter([MetricBoard.OwnPrefix + "*", Orleans, .. MetricBoard.Others])
+                    .AddView(static instrument => Unobserved.Betrays(instrument.Name) ? MetricStreamConfiguration.Drop : null).AddOtlpExporter())
+                .WithTracing(static traces => traces.AddSource(Sources).AddProcessor<UnobservedParts>().AddOtlpExporter());
+        }
+    }
+
+    /// <summary>The statements of a request that is not recorded are not recorded either, whichever sampler is set.</summary>
+    private sealed class UnobservedParts : BaseProcessor<Activity>
+    {
+        public override void OnStart(Activity data)
+        {
+            if (data.Parent is { Recorded: false })
+            {
+                (data.IsAllDataRequested, data.ActivityTraceFlags) = (false, ActivityTraceFlags.None);
+            }
         }
     }
 }

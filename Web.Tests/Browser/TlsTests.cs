@@ -28,6 +28,28 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
         Assert.NotEqual(HttpStatusCode.TooManyRequests, await AskAsync(neighbour, "127.0.0.2"));
     }
 
+    [Fact]
+    public async Task The_nginx_sample_logs_nothing_of_a_reporter_not_even_an_error()
+    {
+        using var reporter = From("127.0.0.7");
+        foreach (var path in new[] { "/box", "/box/", "/BOX/none.js", "/sw.js", "/api/box/open", "/api/sealed/key", "/org/sealed" })
+        {
+            (await reporter.GetAsync(path)).Dispose();
+        }
+
+        // Too large for nginx, which says so in its error log.
+        using var large = new HttpRequestMessage(HttpMethod.Post, "/api/box/picture") { Content = new StreamContent(Stream.Null), Headers = { ExpectContinue = true } };
+        large.Content.Headers.ContentLength = 300_000_000;
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, (await reporter.SendAsync(large)).StatusCode);
+
+        // One worker answers in turn, and logs a request before it reads the next.
+        using var other = From("127.0.0.8");
+        (await other.GetAsync("/boxes")).Dispose();
+        (await other.GetAsync("/health/ready")).Dispose();
+        Assert.Contains("127.0.0.8", hub.Logged, StringComparison.Ordinal);
+        Assert.DoesNotContain("127.0.0.7", hub.Logged, StringComparison.Ordinal);
+    }
+
     private static async Task<HttpStatusCode> AskAsync(HttpClient client, string claimed)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/declarations/status")
@@ -119,13 +141,15 @@ public sealed class ProxiedHub : TlsHub
         error_log error.log;
         events {}
         http {
-            access_log off;
+            access_log access.log;
             client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path other; uwsgi_temp_path other; scgi_temp_path other;
             include site.conf;
         }
         """;
 
     private readonly string _open = $"127.0.0.1:{FreePort.Find()}";
+
+    internal string Logged => File.ReadAllText(Files["access.log"]) + File.ReadAllText(Files["error.log"]);
 
     protected override IReadOnlyDictionary<string, string> Settings => new Dictionary<string, string>
     {

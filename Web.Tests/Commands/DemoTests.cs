@@ -58,7 +58,7 @@ public sealed class DemoTests : IDisposable
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = _folder.Path });
         var made = await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None);
-        Assert.Equal(10, made.Count);
+        Assert.Equal(12, made.Count);
         // Typed on a phone without changing the keyboard.
         Assert.All(made, static signIn => Assert.Matches("^[a-z]{12}$", signIn.Password));
         Assert.Equal(made, await DemoTenant.EnsureAsync(database, _folder.Path, CancellationToken.None));

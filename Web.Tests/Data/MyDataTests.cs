@@ -22,6 +22,8 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
     {
         ["posting_rules"] = "rules that an officer published for others: a document of the organisation",
         ["flag"] = "no export may show who flagged a message, not even that person's own, which others may get to see",
+        ["disclosure_reader"] = "a reader's keys: no export may hold them",
+        ["disclosure_key"] = "no export may show that a report exists",
         ["setting_change"] = "its actors are operators, who are no members",
         ["audit_before"] = "gone after the migration",
         ["factor_offer"] = "a key that is being set up: no export may hold it",

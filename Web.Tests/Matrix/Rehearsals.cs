@@ -18,7 +18,7 @@ public static class Rehearsals
     {
         var (method, path) = (row.Split(' ')[0], row.Split(' ')[1]);
         var verb = method != "ANY" ? new HttpMethod(method) : HttpMethod.Get;
-        var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
+        var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Cases.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
             ?? ContactScene.Target(path) ?? path switch
         {
             "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : Grains.Accounts.SessionToken.IdOf(token), StringComparison.Ordinal),
@@ -34,6 +34,7 @@ public static class Rehearsals
             "/api/transfers/units" when method == "GET" => $"{path}?source={Tenant.Branch}&target={Tenant.Elsewhere}",
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
             _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training.Id, StringComparison.Ordinal),
+            _ when scene.Activities.Target(path) is { } activity => activity,
             _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
             _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
@@ -56,10 +57,11 @@ public static class Rehearsals
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = AssessmentScene.Body(row) ?? OrganisationScene.Body(row) ?? ElectionScene.Body(row) ?? scene.Lessons.Body(row) ?? RecordsScene.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row)
+        var body = AssessmentScene.Body(row) ?? OrganisationScene.Body(row) ?? ElectionScene.Body(row) ?? CaseScene.Body(row) ?? scene.Lessons.Body(row) ?? RecordsScene.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row)
             ?? ContactScene.Body(row) ?? row switch
         {
             "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
+            _ when scene.Activities.Target(path) is not null => scene.Activities.Body(row),
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
             "POST /api/me/reading/goal" => """{"minutes":30}""",
             "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
@@ -153,6 +155,7 @@ public static class Rehearsals
             "POST /api/nodes/{id}/vote-policy" => $$"""{"requestId":"{{TestGatherings.NewId()}}","version":0,"allowed":true,"reason":"","since":0,"until":1}""",
             "POST /api/members/{id}/development" => $$"""{"requestId":"{{TestGatherings.NewId()}}","step":"converted","day":"2020-01-01","evidence":"记录","reason":"","months":0}""",
             "POST /api/declarations" => $$"""{"requestId":"{{person?.Id}}","receipt":"{{Scene.NewReceipt()}}","name":"赵新","category":"applicant","place":"东湖街道","employer":"","note":""}""",
+            "POST /api/disclosure-policy" => $$"""{"requestId":"{{TestGatherings.NewId()}}"}""",
             "POST /api/declarations/status" => $$"""{"receipt":"{{Scene.NewReceipt()}}"}""",
             "POST /api/declarations/{id}/accept" => $$"""{"requestId":"{{TestGatherings.NewId()}}","branch":"{{Tenant.Root}}","category":"applicant","relation":"unknown"}""",
             "POST /api/declarations/{id}/answer" => $$"""{"requestId":"{{TestGatherings.NewId()}}","text":""}""",
@@ -162,7 +165,7 @@ public static class Rehearsals
     }
 
     /// <summary>Whether the room is entered before the method is tried.</summary>
-    public static bool EntersFirst(string method) => method is not ("Hello" or "Join" or "Watch" or "WatchBranch" or "WatchItem" or "TakeBack" or "Reading" or "Shown" or "Excuse");
+    public static bool EntersFirst(string method) => method is not ("Hello" or "Join" or "Watch" or "WatchBranch" or "WatchItem" or "WatchPages" or "TakeBack" or "Reading" or "Shown" or "Excuse");
 
     public static string[] Arguments(string method, Scene scene)
     {
@@ -185,6 +188,7 @@ public static class Rehearsals
             "WatchRoster" => [gathering, "true"],
             "WatchBranch" => [$"\"{Tenant.Branch}\"", "true"],
             "WatchItem" => [$"\"{scene.Study}\"", "true"],
+            "WatchPages" => ["true"],
             "TakeBack" => [$"\"{scene.Study}\"", "1"],
             "Reading" => [$"\"{scene.Gathering}\"", "false"],
             "Shown" => [gathering, "1800000000000"],

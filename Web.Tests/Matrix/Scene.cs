@@ -23,8 +23,11 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     /// <summary>One that is not there, unless the scene is set.</summary>
     public string Census { get; init; } = CensusScenes.NewId();
     public string Transfer { get; init; } = "t-none";
+    public CaseScene Cases { get; init; } = new();
     public LessonScene Lessons { get; init; } = new();
     public TrainingScene Training { get; init; } = TrainingScene.None;
+
+    public ActivityScene Activities { get; init; } = ActivityScene.None;
     public RecordsScene Records { get; init; } = new();
 
     public VoteScene Votes { get; init; } = new();
@@ -122,10 +125,12 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Virtual = founded ? await hub.FoundAsync() : "v-none",
             Census = Speaks("/censuses") ? await hub.CensusAsync() : CensusScenes.NewId(),
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
+            Cases = Speaks("/cases/") || Speaks("/appeals/") ? await CaseScene.SetAsync(hub) : new CaseScene(),
             Lessons = await LessonScene.SetAsync(hub, Speaks),
             Records = await RecordsScene.SetAsync(hub, Speaks),
             Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
+            Activities = await ActivityScene.SetAsync(hub, Speaks),
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",

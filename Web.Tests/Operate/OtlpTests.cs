@@ -26,13 +26,20 @@ public sealed class OtlpTests
         await using (var hub = await ServerProcess.StartAsync(Repository.Hub, ["run", "--port", "0", "--data", folder], settings))
         {
             using var http = new HttpClient();
+            using var ask = new HttpRequestMessage(HttpMethod.Post, $"{hub.Url}/api/box/units")
+            {
+                Content = Support.HubCaller.Json("""{"word":"人事"}"""), Headers = { { Security.OwnOrigin.Header, "1" }, { "traceparent", Parent("reporter-trace-1") } },
+            };
+            (await http.SendAsync(ask)).EnsureSuccessStatusCode();
+            http.DefaultRequestHeaders.Add("traceparent", Parent("ordinary-trace-2"));
             await http.GetStringAsync($"{hub.Url}/health/ready");
             var told = new Dictionary<string, string>(StringComparer.Ordinal);
             bool Holds(string path, string name) => told.GetValueOrDefault(path, "").Contains(name, StringComparison.Ordinal);
+            using var patience = new CancellationTokenSource(Patience);
             // Names are written as they are in the binary form.
-            while (!Holds("/v1/metrics", "dotnet.gc") || !Holds("/v1/traces", "Microsoft.AspNetCore"))
+            while (!Holds("/v1/metrics", "dotnet.gc") || !Holds("/v1/traces", "Microsoft.AspNetCore") || !Holds("/v1/traces", "ordinary-trace-2"))
             {
-                var context = await collector.GetContextAsync().WaitAsync(Patience);
+                var context = await collector.GetContextAsync().WaitAsync(patience.Token);
                 using var body = new MemoryStream();
                 await context.Request.InputStream.CopyToAsync(body);
                 var path = context.Request.Url!.AbsolutePath;
@@ -41,8 +48,13 @@ public sealed class OtlpTests
             }
 
             Assert.All(told.Values, static text => Assert.Contains("service.name", text, StringComparison.Ordinal));
+            // The reporter came first, so their request would be here by now.
+            Assert.All(told.Values, static text => Assert.DoesNotMatch(@"reporter-trace-1|/box|kestrel\.connection\.duration", text));
         }
 
         Directory.Delete(folder, recursive: true);
     }
+
+    /// <summary>The header of a sampled trace whose id reads as these 16 letters.</summary>
+    private static string Parent(string id) => $"00-{Convert.ToHexStringLower(Encoding.ASCII.GetBytes(id))}-00f067aa0ba902b7-01";
 }

@@ -72,7 +72,7 @@ public static class Tenant
         return new Person($"new{serial}", serial, node, Category.Full, Relation.Registered);
     }
 
-    private static RosterMember RowOf(Person p) =>
+    public static RosterMember RowOf(Person p) =>
         new(p.Id, p.Number, p.Name, p.Category, p.Relation, p.Node, new DateOnly(2019, 7, 1), null, InitialCode.Hash(Person.Password), p.MustChange);
 }
 

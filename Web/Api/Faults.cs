@@ -3,6 +3,7 @@ using Grains.Rules;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using Web.Disclosures;
 
 namespace Web.Api;
 
@@ -47,7 +48,11 @@ public sealed partial class Faults(RequestDelegate next, ILogger<Faults> logger)
         }
         catch (Exception fault) when (!context.Response.HasStarted)
         {
-            LogFault(context.Request.Method, context.GetEndpoint()?.DisplayName ?? "", fault.GetType().FullName ?? "", PlaceOf(fault));
+            if (!Unobserved.Covers(context.Request))
+            {
+                LogFault(context.Request.Method, context.GetEndpoint()?.DisplayName ?? "", fault.GetType().FullName ?? "", PlaceOf(fault));
+            }
+
             var asksOnly = HttpMethods.IsGet(context.Request.Method) || HttpMethods.IsHead(context.Request.Method);
             await Answers.Write(context, asksOnly ? Rulebook.Unavailable : Rulebook.Uncertain);
         }

@@ -7,6 +7,10 @@ import { defineConfig } from 'vitest/config'
 
 /** What only officers and operators load: these chunks carry a prefix, by which the service worker leaves them out. */
 const OFFICERS = /\/src\/(officer|admin)\/|node_modules\/(echarts|zrender)\//
+/** Members' pages that come when somebody goes there, and are of no use without the network. The worker leaves them out too. */
+const LATER = /\/src\/(activities|services)\//
+const prefixOf = (files: string[]) =>
+  files.some((it) => OFFICERS.test(it)) ? 'officer-' : files.some((it) => LATER.test(it)) ? 'later-' : ''
 
 /**
  * The live connection logs nothing (`LogLevel.None`) and speaks over WebSockets alone, so that SignalR's texts for the
@@ -27,7 +31,7 @@ const serviceWorker: Plugin = {
   name: 'service-worker',
   async writeBundle({ dir }, bundle) {
     // These have a hash in their names.
-    const assets = Object.keys(bundle).filter((it) => /^assets\/(?!officer-).*\.(js|css)$/.test(it))
+    const assets = Object.keys(bundle).filter((it) => /^assets\/(?!officer-|later-).*\.(js|css)$/.test(it))
     const others = ['index.html', 'icons/hub.svg', 'manifest.webmanifest'].map((url) => ({
       url,
       revision: hash('sha256', readFileSync(`${dir}/${url}`)).slice(0, 16),
@@ -46,13 +50,34 @@ const serviceWorker: Plugin = {
   },
 }
 
-export default defineConfig({
-  plugins: [vue(), leanSignalR, serviceWorker],
-  resolve: { alias: { '@': fileURLToPath(new URL('./src', import.meta.url)) } },
-  define: {
-    __VUE_OPTIONS_API__: false,
-    __VUE_PROD_DEVTOOLS__: false,
+const alias = { '@': fileURLToPath(new URL('./src', import.meta.url)) }
+const define = { __VUE_OPTIONS_API__: false, __VUE_PROD_DEVTOOLS__: false }
+
+/** Builds the reporter's page apart, with every file below `/box/`: a shared file would be asked for at an address that is logged. */
+const box: Plugin = {
+  name: 'box',
+  async writeBundle({ dir }) {
+    await build({
+      configFile: false,
+      publicDir: false,
+      logLevel: 'warn',
+      plugins: [vue()],
+      resolve: { alias },
+      define,
+      build: {
+        outDir: dir,
+        emptyOutDir: false,
+        assetsDir: 'box',
+        rolldownOptions: { input: 'box/index.html' },
+      },
+    })
   },
+}
+
+export default defineConfig({
+  plugins: [vue(), leanSignalR, serviceWorker, box],
+  resolve: { alias },
+  define,
   build: {
     outDir: '../wwwroot',
     emptyOutDir: true,
@@ -74,14 +99,8 @@ export default defineConfig({
           ],
         },
         // Short hashes only: the start page and the worker list hundreds of files, and every member downloads both.
-        chunkFileNames: (chunk) =>
-          chunk.moduleIds.some((id) => OFFICERS.test(id))
-            ? 'assets/officer-[hash:7].js'
-            : 'assets/[hash:7].js',
-        assetFileNames: (asset) =>
-          asset.originalFileNames.some((name) => OFFICERS.test(name))
-            ? 'assets/officer-[hash:7][extname]'
-            : 'assets/[hash:7][extname]',
+        chunkFileNames: (chunk) => `assets/${prefixOf(chunk.moduleIds)}[hash:7].js`,
+        assetFileNames: (asset) => `assets/${prefixOf(asset.originalFileNames)}[hash:7][extname]`,
       },
     },
   },

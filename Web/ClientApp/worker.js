@@ -6,7 +6,7 @@ precacheAndRoute(__KEPT_FILES__)
 cleanupOutdatedCaches()
 registerRoute(
   new NavigationRoute(createHandlerBoundToURL('/index.html'), {
-    denylist: [/^\/(api\/|health\/|hub|metrics|orleans|\.well-known\/)/],
+    denylist: [/^\/(api\/|box|health\/|hub|metrics|orleans|\.well-known\/)/],
   }),
 )
 

@@ -50,7 +50,7 @@ public sealed class AuditRoutes : IRoutes
             return refusal;
         }
 
-        var entries = await audit.OfSubtreeAsync(row.Path, kind ?? "", from, to, before, cancellation);
+        var entries = await audit.OfSubtreeAsync(by, row.Path, kind ?? "", from, to, before, cancellation);
         var nodes = await audit.NodesAsync(own, cancellation);
         var names = await audit.NamesAsync([.. entries.SelectMany(static e => Words(e.Detail)).Distinct()], row.Path, cancellation);
         // Who holds an office answers for what was done in it; anyone else is named where any list would name them.

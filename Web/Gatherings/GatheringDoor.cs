@@ -75,7 +75,7 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
     /// <summary>The place of the person who has just called the gathering.</summary>
     public async Task<Mine> OfCaller(GatheringCharter charter, Actor caller)
     {
-        var invited = charter.Type.SpansUnits() ? await gatherings.Invited(charter.Id, [caller.Member]) : [];
+        var invited = charter.InvitesByList() ? await gatherings.Invited(charter.Id, [caller.Member]) : [];
         var expected = invited.TryGetValue(caller.Member, out var counts) ? counts : RosterScope.Covers(charter, caller);
         return new Mine(expected == true, expected is null ? null : Presence.Absent, Officer: true);
     }
@@ -89,7 +89,7 @@ public sealed class GatheringDoor(GatheringQueries gatherings, IOrganisationStor
             .ToDictionary(static row => row.Gathering, StringComparer.Ordinal);
         foreach (var (charter, terms) in summaries.Select(static s => (s.Charter, s.Terms)))
         {
-            if (charter.Type.SpansUnits() && (terms.State == GatheringState.Open || terms.OpenedAt is null)
+            if (charter.InvitesByList() && (terms.State == GatheringState.Open || terms.OpenedAt is null)
                 && (await gatherings.Invited(charter.Id, [actor.Member], cancellation)).TryGetValue(actor.Member, out var expected))
             {
                 places[charter.Id] = places[charter.Id] with { Expected = expected };

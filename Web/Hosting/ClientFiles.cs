@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Reflection;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.StaticFiles;
+using Web.Disclosures;
 
 namespace Web.Hosting;
 
@@ -25,7 +26,9 @@ public sealed class ClientFiles
     public async Task Serve(HttpContext context)
     {
         var path = context.Request.Path.Value ?? "/";
-        var file = _files.GetValueOrDefault(path) ?? (Path.HasExtension(path) ? null : _files.GetValueOrDefault(Index));
+        // The reporter's page is a client of its own, which knows of no session.
+        var index = context.Request.Path.StartsWithSegments(Unobserved.Page) ? Unobserved.Page + Index : Index;
+        var file = _files.GetValueOrDefault(path) ?? (Path.HasExtension(path) ? null : _files.GetValueOrDefault(index));
         if (file is null)
         {
             context.Response.StatusCode = StatusCodes.Status404NotFound;

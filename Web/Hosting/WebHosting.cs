@@ -15,6 +15,7 @@ using Microsoft.Extensions.Options;
 using Web.Admin;
 using Web.Api;
 using Web.Contact;
+using Web.Disclosures;
 using Web.Live;
 using Web.Live.Sockets;
 using Web.Media;
@@ -77,6 +78,8 @@ public static class WebHosting
         log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore", log.MinLevel > LogLevel.Warning ? log.MinLevel : LogLevel.Warning, null));
         // While this logger is on at any level, every request gets a trace and a log scope that nobody reads.
         log.Rules.Add(new LoggerFilterRule(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null));
+        // It would write a line for each request, and so for each of a reporter's.
+        log.Rules.Add(new LoggerFilterRule(null, typeof(SessionHandler).FullName, LogLevel.None, null));
     });
 
     private static void AddHubSignIn(this IServiceCollection services)
@@ -108,6 +111,7 @@ public static class WebHosting
     public static void UseHubWeb(this IApplicationBuilder app)
     {
         var settings = app.ApplicationServices.GetRequiredService<WebSettings>();
+        app.UseMiddleware<Unobserved>();
         if (settings.Proxies.Count > 0)
         {
             app.UseForwardedHeaders(Forwarded(settings));

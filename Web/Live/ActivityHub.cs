@@ -184,6 +184,13 @@ public sealed class ActivityHub(
         return new Done();
     }
 
+    /// <summary>For pages that change with other people's taps: <see cref="OpenPages"/>.</summary>
+    public Task<IHubAnswer> WatchPages(bool on)
+    {
+        Me().WatchesPages = on;
+        return Task.FromResult<IHubAnswer>(new Done());
+    }
+
     /// <summary>The author takes a reflection back.</summary>
     public Task<IHubAnswer> TakeBack(string? item, long seq) => Command(item, me => new TakeBack(me, seq));
 

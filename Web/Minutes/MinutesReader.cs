@@ -1,3 +1,4 @@
+using Grains.Corrections;
 using Grains.Gatherings;
 using Grains.Minutes;
 using Grains.Plans;
@@ -26,11 +27,11 @@ public sealed record MinutesView(
     string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
-public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly);
+public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool Disputed);
 
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
-    MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes, WithheldNames names) : IFeature
+    MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes, WithheldNames names, OpenDisputes disputes) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) => RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
@@ -63,9 +64,10 @@ public sealed class MinutesReader(
         var withheld = await names.AmongAsync(
             entrance.Actor with { Path = charter.NodePath },
             RosterScope.KeepsAttendance(charter, entrance.Actor) ? [] : Array.ConvertAll(people, it => new Subject(it.Member, charter.NodePath)), default);
+        var disputed = await disputes.OfMeeting(charter.Id);
         return
         [
-            .. people.Select(it => new MinutesName(withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly))
+            .. people.Select(it => new MinutesName(withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly, disputed.Contains(it.Member)))
                 .OrderBy(static it => it.Name.Length == 0),
         ];
     }

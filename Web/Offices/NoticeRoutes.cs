@@ -1,5 +1,6 @@
 using Grains.Absences;
 using Grains.Accounts;
+using Grains.Activities;
 using Grains.Assessments;
 using Grains.Bulletins;
 using Grains.Corrections;
@@ -35,6 +36,7 @@ public sealed class NoticeRoutes : IRoutes
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
     NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
+    ActivityNotices activityNotices, ActivityQueries activities,
     Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TaskReminders tasks, BranchAuditQueries audits,
     ContactNotices contacts,
     LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
@@ -65,6 +67,9 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.Term, $"{it.Node}/{it.Role}/{it.Until.ToUnixTimeMilliseconds()}", it.Node, it.NodeName, it.Until) { Role = it.Role }),
             .. (await training.Of(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Training, $"{it.Subject}/{it.Kind}", "", "", it.At) { Title = it.Title, Training = it.Kind }),
+            .. (await activityNotices.Of(member, since, cancellation)).Concat((await activities.Offers(by)).Where(it => it.At > since).DistinctBy(static it => it.Activity)
+                .Select(static it => new ActivityNotice(ActivityNews.Offered, it.Activity, it.Title, it.Enterprise, it.At))).Select(static it =>
+                new NoticeView(NoticeKind.Activity, $"{it.Subject}/{it.News}", "", "", it.At) { Title = it.Title, Why = it.Why, Activity = it.News }),
             .. (await contacts.Of(member, since, cancellation)).Select(static it =>
                 new NoticeView(NoticeKind.Contact, $"{it.Id}/{it.News}", "", "", it.At) { Title = it.Title, Contact = it.News }),
             .. (await admissions.Decided(member, since)).Select(static it =>
@@ -114,6 +119,7 @@ public sealed class OwnNotices(
 
     private static NoticeKind KindOf(Waiting it) =>
         it.Urgency == Urgency.Meeting ? it.IsMoved ? NoticeKind.Moved : NoticeKind.Meeting
+        : it.Place.StartsWith("cs-", StringComparison.Ordinal) ? NoticeKind.Case
         : it.Place.StartsWith("t-", StringComparison.Ordinal) ? NoticeKind.Transfer
         : it.Place.StartsWith("c-", StringComparison.Ordinal) ? NoticeKind.Census
         : it.Name is null ? NoticeKind.Late
@@ -177,10 +183,14 @@ public enum NoticeKind
     Moved,
     /// <summary>News about a class, a certificate or a visit to a training base.</summary>
     Training,
+    /// <summary>News about an activity, a project or a stint.</summary>
+    Activity,
     /// <summary>News about a contract change, a selection or an attestation.</summary>
     Contact,
     /// <summary>News about an election or an evaluation.</summary>
     Election,
+    /// <summary>Something happened in a case. It has no title, because the reader may have lost sight of the case since.</summary>
+    Case,
     /// <summary>The member's transfer came to an end, or a paper of it is wanted anew.</summary>
     Transfer,
     /// <summary>The branch asks the member to transfer in.</summary>
@@ -217,6 +227,9 @@ public sealed record NoticeView(NoticeKind Kind, string Id, string Node, string 
 
     /// <summary>What a training notice says.</summary>
     public TrainingNoticeKind? Training { get; init; }
+
+    /// <summary>What a notice about an activity, a project or a stint says.</summary>
+    public ActivityNews? Activity { get; init; }
 
     /// <summary>What a notice about a contract change, a selection or an attestation says.</summary>
     public ContactNews? Contact { get; init; }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
+using Web.Disclosures;
 
 namespace Web.Telemetry;
 
@@ -75,7 +76,7 @@ public sealed class MetricBoard : IDisposable
     private void Enlist(Instrument instrument, MeterListener listener)
     {
         var meter = instrument.Meter;
-        if ((meter.Scope is null || ReferenceEquals(meter.Scope, _factory))
+        if ((meter.Scope is null || ReferenceEquals(meter.Scope, _factory)) && !Unobserved.Betrays(instrument.Name)
             && (meter.Name.StartsWith(OwnPrefix, StringComparison.Ordinal) || Others.Contains(meter.Name)))
         {
             listener.EnableMeasurementEvents(instrument, _recorded.GetOrAdd((meter.Name, instrument.Name), _ => new Recorded(instrument)));

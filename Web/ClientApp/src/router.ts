@@ -26,9 +26,29 @@ export const router = createRouter({
       : { top: 0 }),
 })
 
+/** Members' pages that come when somebody goes there, by the first word of their paths. */
+const later = new Map([
+  ['activities', () => import('./activities')],
+  ['services', () => import('./services')],
+])
+
+async function addPages(area: string) {
+  for (const route of (await later.get(area)?.())?.routes ?? []) router.addRoute(route)
+  later.delete(area)
+}
+
 router.beforeEach(async (to) => {
+  const area = to.path.split('/')[1]!
+  if (to.name === REST && later.has(area)) {
+    await addPages(area)
+    return to.fullPath
+  }
   if (to.name === REST) {
-    const [{ routes }, { admin }] = await Promise.all([import('./officer'), import('./admin')])
+    const [{ routes }, { admin }] = await Promise.all([
+      import('./officer'),
+      import('./admin'),
+      ...[...later.keys()].map(addPages),
+    ])
     router.removeRoute(REST)
     for (const route of [...routes, admin]) router.addRoute(route)
     router.addRoute({ path: '/:rest(.*)*', redirect: '/' })

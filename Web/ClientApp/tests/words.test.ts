@@ -1,10 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { routes as activities } from '@/activities'
 import { admin } from '@/admin'
 import { routes as officer } from '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import { router } from '@/router'
+import { routes as services } from '@/services'
 
 const SRC = resolve(import.meta.dirname, '../src')
 const KEY = /(?:\$?\bt\(|keypath=|\bsay\()\s*[`'"]([a-z][A-Za-z]*(?:\.[A-Za-z0-9-]+)+)[`'"]/g
@@ -32,7 +34,10 @@ describe('the words of a page', () => {
       ),
     )
   const wordsOf = new Map(
-    [...router.getRoutes(), ...officer, ...admin.children!].map((it) => [it.path, it.meta?.words ?? []]),
+    [...router.getRoutes(), ...activities, ...services, ...officer, ...admin.children!].map((it) => [
+      it.path,
+      it.meta?.words ?? [],
+    ]),
   )
 
   it('are loaded with it, in both languages', async () => {

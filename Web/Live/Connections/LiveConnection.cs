@@ -46,6 +46,9 @@ public sealed class LiveConnection
     /// <summary>When it is cut, in monotonic milliseconds; 0: not at all.</summary>
     public long CutAt => Volatile.Read(ref _cutAt);
     public bool Gone { get; set; }
+
+    /// <summary>It shows places, slots, claims or marks, and hears of every change to them.</summary>
+    public bool WatchesPages { get; set; }
     public bool IsBusy => Volatile.Read(ref _busySince) != 0;
 
     /// <summary>Enters or leaves a room once the last such move is done. Calls run side by side, and a leave must not overtake its join.</summary>

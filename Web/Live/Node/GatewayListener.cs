@@ -9,11 +9,19 @@ namespace Web.Live.Node;
 /// What grains tell this node: points for a member, news of a gathering, sessions that ended. Each is carried to the
 /// member's own connections. What is lost here is replayed at Hello or read again.
 /// </summary>
-public sealed class GatewayListener(HubConnections connections, ActorReader actors, OnlineReports online, LiveBoard board, SessionWatch watch) : IGatewayObserver
+public sealed class GatewayListener(HubConnections connections, ActorReader actors, OnlineReports online, LiveBoard board, SessionWatch watch, OpenPages pages)
+    : IGatewayObserver
 {
     /// <inheritdoc />
     public async Task Told(string member, MemberPush push)
     {
+        if (member == MemberTelling.OpenPages)
+        {
+            // The next notices must not wait for its pause.
+            pages.Tell(push.Notice!).Ignore();
+            return;
+        }
+
         var devices = connections.Of(member);
         if (push.Notice is not null && devices.Length == 0)
         {

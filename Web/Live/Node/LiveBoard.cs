@@ -48,7 +48,7 @@ public sealed class LiveBoard(GatheringQueries gatherings, RelayDirectory relays
     {
         try
         {
-            return charter.Type.SpansUnits() ? await gatherings.Invited(charter.Id, [.. members.Distinct()]) : null;
+            return charter.InvitesByList() ? await gatherings.Invited(charter.Id, [.. members.Distinct()]) : null;
         }
         catch (DbException)
         {

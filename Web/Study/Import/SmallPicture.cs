@@ -4,19 +4,22 @@ using Web.Media;
 
 namespace Web.Study.Import;
 
-/// <summary>A JPEG that is small enough for an item. It is always redrawn, which also removes where and by whom a photo was taken.</summary>
+/// <summary>The most that a picture may measure after it is redrawn.</summary>
+internal sealed record PictureSize(float Width, float Height, long Bytes);
+
+/// <summary>A JPEG that is small enough for an item or a report. It is always redrawn, which also removes where and by whom a photo was taken.</summary>
 internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
 {
-    private const float MaxWidth = 1_080;
-    private const float MaxHeight = 4_000;
     /// <summary>100 MB while it is decoded. Larger photos pass, because a JPEG is decoded at a fraction of its size.</summary>
     private const long MaxDecodedPixels = 25_000_000;
     private const float ShrinkStep = 0.75f;
     private static readonly int[] Qualities = [85, 65];
+    private static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
 
     /// <summary>Null unless the bytes are a complete JPEG, PNG, WebP or GIF of a sane size.</summary>
-    public static SmallPicture? From(byte[] bytes)
+    public static SmallPicture? From(byte[] bytes, PictureSize? most = null)
     {
+        most ??= InItem;
         if (PictureHeader.Read(bytes) is not { Bomb: false })
         {
             return null;
@@ -29,7 +32,7 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             return null;
         }
 
-        var size = codec.GetScaledDimensions(Math.Min(1, 1.5f * MaxWidth / Math.Min(codec.Info.Width, codec.Info.Height)));
+        var size = codec.GetScaledDimensions(Math.Min(1, 1.5f * most.Width / Math.Min(codec.Info.Width, codec.Info.Height)));
         if ((long)size.Width * size.Height > MaxDecodedPixels)
         {
             return null;
@@ -44,10 +47,10 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
 
         bitmap.SetImmutable();
         using var image = SKImage.FromBitmap(bitmap);
-        return Shrink(image, codec.EncodedOrigin);
+        return Shrink(image, codec.EncodedOrigin, most);
     }
 
-    private static SmallPicture Shrink(SKImage image, SKEncodedOrigin origin)
+    private static SmallPicture Shrink(SKImage image, SKEncodedOrigin origin, PictureSize most)
     {
         // Phones store a photo as the sensor saw it, with a note on how to turn it.
         var (degrees, mirrored) = origin switch
@@ -62,7 +65,7 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             _ => (0, false),
         };
         var (wide, high) = degrees % 180 == 0 ? (image.Width, image.Height) : (image.Height, image.Width);
-        for (var scale = Math.Min(1, Math.Min(MaxWidth / wide, MaxHeight / high)); ; scale *= ShrinkStep)
+        for (var scale = Math.Min(1, Math.Min(most.Width / wide, most.Height / high)); ; scale *= ShrinkStep)
         {
             var (width, height) = (Math.Max(1, (int)MathF.Round(wide * scale)), Math.Max(1, (int)MathF.Round(high * scale)));
             using var small = new SKBitmap(width, height);
@@ -75,7 +78,7 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
             foreach (var quality in Qualities)
             {
                 using var jpeg = small.Encode(SKEncodedImageFormat.Jpeg, quality);
-                if (jpeg.Size <= StudyPictures.MaxBytes)
+                if (jpeg.Size <= most.Bytes)
                 {
                     return new SmallPicture(jpeg.ToArray(), width, height);
                 }

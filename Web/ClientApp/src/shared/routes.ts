@@ -21,8 +21,12 @@ declare module 'vue-router' {
     words?: readonly string[]
     /** Lists the page under a tab. */
     link?: Link
+    /** Lists the page among 活动 · 场地 · 项目. */
+    tab?: Link
     /** Lists the page among the functions of the officers' desk. */
     tile?: Tile
+    /** Lists the page among the entries of 诉求与服务. */
+    entry?: Tile
   }
 }
 
@@ -43,6 +47,8 @@ export interface Tile {
   en: readonly [title: string, line: string]
   /** Only for officers of the root. */
   root?: boolean
+  /** Only for those who hold this post. */
+  role?: 'discipline'
 }
 
 /** Puts the `routes.ts` of features together, each with the words of its own folder. */

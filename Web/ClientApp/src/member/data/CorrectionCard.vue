@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { Correction } from './api'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useDataWords } from './dataWords'
 
@@ -46,6 +47,7 @@ const tags = { open: 'ink', applied: 'pine', refused: 'ochre', withdrawn: '' } a
       }}</span
       ><template v-if="item.answer"><br />{{ item.answer }}</template>
     </p>
+    <AppealLink v-if="item.state === 'refused' && !item.about && !item.member" />
   </div>
 </template>
 

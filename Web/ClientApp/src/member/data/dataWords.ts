@@ -61,6 +61,7 @@ export function useDataWords() {
   /** What is to be put right; of a figure with its month. */
   function field(it: Correction): string {
     if (it.meeting) return t('data.attendanceAt', { title: it.meeting })
+    if (it.field === 'stints') return `${it.about.slice(0, 4)} · ${t('data.fields.stints')}`
     if (it.field === 'hours') {
       const [year, kind = ''] = it.about.split('/')
       return t('training.hours.figure', { year, kind: t(`training.kinds.${lower(kind)}`) })

@@ -140,6 +140,9 @@ function correct() {
             <div>
               {{ t(`dues.requests.${it.kind}`) }}
               <p class="small quiet">{{ span(it.since, it.until) }} {{ it.answer }}</p>
+              <AppealLink
+                v-if="it.state === 'refused' && ['relief', 'quarterly', 'late', 'abroad'].includes(it.kind)"
+              />
             </div>
             <span class="tag" :class="{ pine: it.state === 'granted' }">{{
               t(`dues.decisions.${it.state}`)

@@ -28,6 +28,7 @@ const words: typeof zh = {
     absent: 'Absent',
   },
   marks: {
+    disputed: 'Disputed',
     present: 'present',
     late: 'late',
     leftEarly: 'left early',
@@ -80,7 +81,7 @@ const words: typeof zh = {
     wanted: 'It should be',
     reason: 'Explanation (optional)',
     send: 'Send',
-    open: 'Sent. An answer is due by {t}.',
+    open: 'Disputed. An answer is due by {t}.',
     applied: 'Corrected.',
     refused: 'Not corrected.',
   },

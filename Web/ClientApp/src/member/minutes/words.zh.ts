@@ -26,6 +26,7 @@ export default {
     absent: '缺席',
   },
   marks: {
+    disputed: '有异议',
     present: '实到',
     late: '迟到',
     leftEarly: '早退',
@@ -76,7 +77,7 @@ export default {
     wanted: '应当记为',
     reason: '说明（选填）',
     send: '提交',
-    open: '已提出，{t}前答复。',
+    open: '有异议，{t}前答复。',
     applied: '已更正。',
     refused: '没有更正。',
   },

@@ -113,7 +113,7 @@ const state = computed(() => {
               >
                 <span>{{ t(`month.figures.${it.figure}`) }}</span>
                 <b v-if="it.count !== undefined" class="figure">{{ it.count }}</b>
-                <span v-else class="tag ochre">{{ t('month.checking') }}</span>
+                <span v-else class="tag">{{ t('month.checking') }}</span>
                 <Icon name="chevron" />
               </button>
               <div v-if="shown === it.figure" class="behind stack">

@@ -23,7 +23,7 @@ export default {
     columns: 'Each of the seven columns counts once a day.',
     items: 'Items that were open for 5 seconds or more, each once a day.',
   },
-  checking: 'Being checked',
+  checking: 'Disputed',
   events: 'Nothing on record.',
   wrong: 'This is wrong',
   open: 'Disputed; answer due by {t}',

@@ -37,6 +37,7 @@ const paths: Partial<Record<NoticeLine['kind'], (it: NoticeLine) => string>> = {
   training: (it) => `/study/${it.training === 'visitCancelled' ? 'bases' : 'classes'}/${placeOf(it)}`,
   census: () => '/',
   late: (it) => `/ask/${it.id}`,
+  case: (it) => `/services/cases/${it.id}`,
   transfer: (it) => `/transfer/${it.id}`,
 }
 const bookPath = (it: NoticeLine) => `/org/tasks/${placeOf(it)}`
@@ -44,6 +45,10 @@ const bookPath = (it: NoticeLine) => `/org/tasks/${placeOf(it)}`
 const links: typeof paths = {
   ...paths,
   invited: meetingPath,
+  activity: (it) =>
+    it.activity?.startsWith('stint')
+      ? '/activities/volunteering'
+      : `/activities/${it.id.startsWith('pj-') ? 'projects' : 'all'}/${placeOf(it)}`,
   cancelled: meetingPath,
   proposalAnswered: meetingPath,
   enteredLate: (it) => `/minutes/${it.id}`,
@@ -97,6 +102,7 @@ useLiveRead(
     'lesson',
     'suggestion',
     'training',
+    'activity',
     'correction',
     'election-news',
     'life',
@@ -120,6 +126,7 @@ function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
     return t(`notices.message.${it.verdict ?? 'hidden'}`, { title: it.title, why: it.why })
   if (it.training) return t(`notices.training.${it.training}`, { title: it.title })
+  if (it.activity) return t(`notices.activity.${it.activity}`, { title: it.title, why: it.why })
   if (it.contact) return t(`notices.contact.${it.contact}`, { title: it.title })
   if (it.election) return t(`notices.election.${it.election}`)
   if (it.kind === 'code') return t('notices.newCode', { name: it.name || t('notices.operator') })

@@ -9,6 +9,8 @@ import { useAction } from './requests'
 
 /** 有误 for one figure of hours, and what became of it. `corrections` come newest first. */
 const props = defineProps<{
+  /** Stints are disputed in the same way. */
+  field?: 'stints'
   about: string
   hours: number
   corrections: Correction[]
@@ -25,7 +27,8 @@ const current = computed(() => {
 })
 const waiting = computed(() => current.value?.state === 'open' && current.value.dueAt > serverNow())
 const dispute = () =>
-  busy.value || act((requestId) => fileCorrection({ requestId, field: 'hours', about: props.about }))
+  busy.value ||
+  act((requestId) => fileCorrection({ requestId, field: props.field ?? 'hours', about: props.about }))
 </script>
 
 <template>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { readCorrections } from '@/member/data/api'
 import { get } from '@/shared/api/http'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import Bar from '@/shared/components/Bar.vue'
 import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
@@ -78,6 +79,7 @@ useNotice(['training', 'correction'], load)
           <p class="small quiet">
             {{ it.revokeReason ?? t('training.certificate.until', { t: date(it.expiresAt) }) }}
           </p>
+          <AppealLink v-if="it.state === 'revoked'" />
         </div>
         <CertificateTag :state="it.state" />
       </li>

@@ -195,6 +195,7 @@ export default {
     title: 'Monthly hours',
     month: 'Month',
     sessions: 'Sessions',
+    disputed: 'Disputed',
     counts: 'Gives hours',
     attendance: '{n} of {of} attended',
     short: 'Short of hours in {year}',

@@ -195,6 +195,7 @@ export default {
     title: '学时月报',
     month: '月份',
     sessions: '当月的组织生活',
+    disputed: '有异议',
     counts: '计学时',
     attendance: '应到 {of}，实到 {n}',
     short: '{year} 年学时还不够的党员',

@@ -3,6 +3,7 @@ import { onMounted, ref, shallowRef } from 'vue'
 import { endCard, giveCard, readCard, type CardPage } from './api'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -64,6 +65,7 @@ useNotice(['card', 'transfer'], load)
           <span class="small quiet">{{ t('transfer.cardUntil', { t: date(page.card.until - 1) }) }}</span>
         </p>
         <p v-if="page.card.why" class="small">{{ page.card.why }}</p>
+        <AppealLink v-if="page.card.state === 'refused' && page.card.as === 'member'" />
       </header>
       <RefusalNote :refusal="acting" />
       <div v-if="page.card.state === 'requested' || page.card.state === 'running'" class="row">

@@ -5,6 +5,7 @@ import { readTransfer, SLOTS, type Paper, type TransferPage } from './api'
 import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal } from '@/shared/api/wire'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
@@ -86,6 +87,7 @@ useNotice(['transfer'], load, () => props.id)
       <p v-if="it.why" class="card note" data-testid="transfer-why">
         {{ t('transfer.returnedWhy', { why: it.why }) }}
       </p>
+      <AppealLink v-if="it.state === 'returned' && it.as === 'member'" />
       <p v-if="it.state === 'expired'" class="card note">{{ t('transfer.expiredText') }}</p>
       <Actions :page="page" @changed="page = $event" />
       <SignedLetter v-if="it.kind === 'out' || it.kind === 'in'" :item="it" />

@@ -29,7 +29,7 @@ onMounted(async () => {
   try {
     if (props.item.field === 'hours')
       hours.value = await get('/api/corrections/{id}/hours', { id: props.item.id })
-    else line.value = await readDisputed(props.item.id)
+    else if (props.item.field === 'figure') line.value = await readDisputed(props.item.id)
   } catch (error) {
     fault.value = refusalOf(error)
   }

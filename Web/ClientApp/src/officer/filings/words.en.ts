@@ -4,7 +4,7 @@ export default {
   months: 'Months',
   none: 'Filings go to the county committee and the centre on the 2nd. Any you receive will appear here.',
   people: '{n} Party members',
-  disputed: '{n} with a figure being checked',
+  disputed: '{n} with a disputed figure',
   adjusted: 'Adjustment of {month}, {n} people',
   hash: 'Hash of the file',
   transfers: 'Transfers',

@@ -4,7 +4,7 @@ export default {
   months: '每月参与',
   none: '备案在每月 2 日报给县级党委和最高一级党委，收到后会列在这里。',
   people: '{n} 名党员',
-  disputed: '{n} 人有数字在核实',
+  disputed: '{n} 人的数字有异议',
   adjusted: '{month}调整，{n} 人',
   hash: '文件校验值',
   transfers: '组织关系转接',

@@ -177,6 +177,37 @@ const words: typeof zh = {
     act: 'Review',
     line: '',
   },
+  activity: {
+    one: '“{title}” needs a host',
+    many: '{n} activities are waiting for you',
+    act: 'Open',
+    line: '',
+    award: {
+      one: 'The bids for “{title}” are waiting for you',
+    },
+    asked: {
+      one: 'Your unit is asked to host “{title}”',
+    },
+    mark: {
+      one: 'The bids for “{title}” need your marks',
+    },
+  },
+  project: {
+    one: '“{title}” needs a progress report',
+    many: '{n} projects are waiting for you',
+    act: 'Open',
+    line: '',
+    decide: {
+      one: '“{title}” has no progress: decide whether it is free again',
+    },
+  },
+  stint: {
+    one: 'A stint needs your confirmation',
+    many: '{n} stints need your confirmation',
+    act: 'Confirm',
+    line: '',
+  },
+  case: { one: 'A case is waiting for you', many: '{n} cases are waiting for you', act: 'Handle', line: '' },
   contract: {
     one: "A change to the secretary's contract at {title} needs your answer",
     many: '{n} contract changes need your answer',
@@ -217,6 +248,13 @@ const words: typeof zh = {
     line: 'Only that one message is shown',
   },
   consultation: { one: 'A question: {title}', many: '{n} questions to answer', act: 'Answer', line: '' },
+  passphrase: {
+    one: 'You have no inspector’s passphrase yet',
+    many: 'You have no inspector’s passphrase yet',
+    act: 'Set one',
+    line: 'Until then, reports from below cannot reach you',
+  },
+  sealed: { one: '1 matter waits', many: '{n} matters wait', act: 'Open', line: '' },
   handover: {
     one: 'Whoever looked after {title} has left the post',
     many: '{n} enterprises have to be handed on',

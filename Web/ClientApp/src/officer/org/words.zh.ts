@@ -139,6 +139,37 @@ export default {
   },
   census: { one: '“{title}”正在摸排', many: '{n} 次摸排正在进行', act: '看进度', line: '' },
   lesson: { one: '微党课“{title}”等你审核', many: '{n} 节微党课等你审核', act: '去审核', line: '' },
+  activity: {
+    one: '活动“{title}”等你确定承办方式',
+    many: '{n} 个活动等你处理',
+    act: '去处理',
+    line: '',
+    award: {
+      one: '“{title}”的竞办等你处理',
+    },
+    asked: {
+      one: '请你的单位承办“{title}”',
+    },
+    mark: {
+      one: '“{title}”的方案等你打分',
+    },
+  },
+  project: {
+    one: '项目“{title}”等你报告进展',
+    many: '{n} 个项目等你处理',
+    act: '去处理',
+    line: '',
+    decide: {
+      one: '项目“{title}”没有进展，等你决定',
+    },
+  },
+  stint: {
+    one: '一次志愿服务等你确认',
+    many: '{n} 次志愿服务等你确认',
+    act: '去确认',
+    line: '',
+  },
+  case: { one: '1 件诉求等你办理', many: '{n} 件诉求等你办理', act: '去办理', line: '' },
   contract: {
     one: '{title}书记的合同变动等你答复',
     many: '{n} 项合同变动备案等你答复',
@@ -175,6 +206,13 @@ export default {
   },
   consultation: { one: '有人问：{title}', many: '{n} 个提问等答复', act: '答复', line: '' },
   correction: { one: '1 条更正申请待核对', many: '{n} 条更正申请待核对', act: '核对', line: '' },
+  passphrase: {
+    one: '你还没有设纪检口令',
+    many: '你还没有设纪检口令',
+    act: '设口令',
+    line: '设好以后，下级的举报才能送给你',
+  },
+  sealed: { one: '1 件待办', many: '{n} 件待办', act: '去办理', line: '' },
   handover: { one: '{title}的联系人已离任', many: '{n} 家企业的联系人已离任', act: '去交接', line: '' },
   offered: { one: '请你接手联系{title}', many: '请你接手联系 {n} 家企业', act: '去接手', line: '' },
   visit: { one: '本期还没有走访{title}', many: '本期还有 {n} 家企业没有走访', act: '记走访', line: '' },

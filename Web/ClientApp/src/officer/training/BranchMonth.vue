@@ -109,6 +109,7 @@ const endExemption = (member: string) =>
               <label class="row person">
                 <input v-model="chosen" type="checkbox" :value="it.member" />{{ it.name }}
                 <span v-if="it.offered.length" class="tag">{{ t('training.month.offered') }}</span>
+                <span v-if="it.disputed" class="tag">{{ t('training.month.disputed') }}</span>
                 <span class="hours"><b>{{ it.hours }}</b><span class="quiet"> / {{ it.target }}</span></span>
               </label>
             </li>

@@ -142,7 +142,10 @@ onUnmounted(() => clearInterval(timer))
         <button type="button" :aria-pressed="prefs.largeType" @click="prefs.largeType = !prefs.largeType">
           {{ $t('signIn.large') }}
         </button>
-        <a href="tel:12388">{{ $t('signIn.report') }}</a>
+        <a href="/box/" target="_blank" rel="noopener noreferrer" data-testid="report-link">{{
+          $t('signIn.report')
+        }}</a>
+        <RouterLink to="/services/code" data-testid="sign-in-case">{{ $t('signIn.caseCode') }}</RouterLink>
         <RouterLink to="/selections">{{ $t('signIn.vacancies') }}</RouterLink>
         <RouterLink to="/accessibility">{{ $t('signIn.access') }}</RouterLink>
         <button type="button" @click="prefs.speak(prefs.locale === 'zh' ? 'en' : 'zh')">

@@ -16,8 +16,9 @@ const words: typeof zh = {
   forgot: 'Forgot your password?',
   vacancies: 'Vacancies',
   declare: 'No organisation yet? Register yourself',
-  report: 'Report: 12388',
+  report: 'Report misconduct',
   large: 'Large type',
+  caseCode: 'Case by code',
   access: 'Accessibility',
 }
 export default words

@@ -14,7 +14,8 @@ export default {
   forgot: '忘记密码',
   vacancies: '书记选聘',
   declare: '还没有组织关系？先申报',
-  report: '举报 12388',
+  report: '举报',
   large: '大字',
+  caseCode: '凭码查事项',
   access: '无障碍',
 }

@@ -1,5 +1,5 @@
 import { nextTick, type DirectiveBinding } from 'vue'
-import { i18n } from '@/shared/i18n'
+import { i18n } from '@/shared/i18n/translate'
 
 /**
  * What is missing or wrong in a form stands under its field, in our own words instead of the browser's bubble, as soon as

@@ -13,6 +13,7 @@ const tiles = useRouter()
   .filter(({ meta }) => session.opens(meta.posts))
   .flatMap(({ path, meta }) => (meta.tile ? { ...meta.tile, to: path.replace(/\/:.*/, '') } : []))
   .filter((it) => !it.root || session.me?.operator)
+  .filter((it) => !it.role || session.offices.some((office) => office.role === it.role))
   .sort((a, b) => a.order - b.order)
 const idOf = (path: string) => props.testid && `${props.testid}-${path.split('/').at(-1)}`
 </script>

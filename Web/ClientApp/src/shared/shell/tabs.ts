@@ -3,7 +3,7 @@ export const TABS = {
   now: /^\/$/,
   study: /^\/(study|search)(\/|$)/,
   branch:
-    /^\/(branch|elections|posts|evaluations|find|groups|register|room|minutes|meeting|check-in|decisions)(\/|$)/,
-  me: /^\/(me|points|ask|transfer|card|password|leave)(\/|$)/,
+    /^\/(branch|activities|elections|posts|evaluations|find|groups|register|room|minutes|meeting|check-in|decisions)(\/|$)/,
+  me: /^\/(me|points|services|ask|transfer|card|password|leave)(\/|$)/,
   desk: /^\/(org|desk|stats|census|console|summon|operate)(\/|$)/,
 }

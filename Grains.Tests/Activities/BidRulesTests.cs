@@ -1,0 +1,25 @@
+using Grains.Activities;
+
+namespace Grains.Tests.Activities;
+
+public sealed class BidRulesTests
+{
+    private static readonly BidCriterion[] Criteria = [new("经费", 20), new("内容", 50), new("组织", 30)];
+
+    [Fact]
+    public void Criteria_are_3_to_6_and_their_weights_add_up_to_100()
+    {
+        int[][] sound = [[50, 30, 20], [10, 10, 20, 20, 20, 20]];
+        int[][] unsound = [[50, 50], [10, 10, 10, 10, 20, 20, 20], [50, 30, 19], [110, -30, 20], [100, 0, 0]];
+        Assert.All(sound, static weights => Assert.True(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))])));
+        Assert.All(unsound, static weights => Assert.False(BidRules.AreSound([.. weights.Select(static it => new BidCriterion("项", it))])));
+    }
+
+    [Fact]
+    public void A_tie_goes_to_the_heaviest_criterion_and_then_to_a_draw()
+    {
+        // All three total 70.
+        BidMarks[] marks = [new("a", "j", [7, 7, 7]), new("b", "j", [6, 8, 6]), new("c", "j", [7, 7, 7])];
+        Assert.Equal([new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)], BidRules.Rank(Criteria, marks, Array.Reverse));
+    }
+}

@@ -1,0 +1,33 @@
+using Dapper;
+using Grains.Offices;
+using Grains.Rules;
+using Storage;
+
+namespace Grains.Cases;
+
+/// <summary>A post that is held now.</summary>
+[method: ExplicitConstructor]
+public sealed record CaseOfficer(string Member, string Name, string Node, Role Role, DateTimeOffset Since);
+
+/// <summary>The nodes that some cases lie at, all above them, and who holds a post there now.</summary>
+internal sealed class CaseLines(Dictionary<string, (string Id, string Name, string Path)> nodes, ILookup<string, CaseOfficer> officers)
+{
+    public static async Task<CaseLines> Read(HubDatabase database, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var paths = await database.Query<string>($"select path from node where id in {desks.Distinct().ToArray()}", cancellation);
+        string[] ids = [.. paths.SelectMany(KeeperLine.Of).Distinct()];
+        var nodes = await database.Query<(string Id, string Name, string Path)>($"select id, name, path from node where id in {ids}", cancellation);
+        var officers = await database.Query<CaseOfficer>($"""
+            select o.member, m.name, o.node, o.role, o.since from office o join member m on m.id = o.member
+            where o.node in {ids} and o.ended_at is null and (o.until is null or o.until > {now}) order by o.since, o.member
+            """, cancellation);
+        return new CaseLines(nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node));
+    }
+
+    /// <summary>The node and those above it, up to the root.</summary>
+    public string[] From(string node) => nodes.TryGetValue(node, out var found) ? KeeperLine.Of(found.Path) : [];
+
+    public string NameOf(string node) => nodes.GetValueOrDefault(node).Name ?? "";
+
+    public IEnumerable<CaseOfficer> At(string node) => officers[node];
+}

@@ -1,0 +1,52 @@
+using Grains.Rules;
+using Grains.Time;
+
+namespace Grains.Cases;
+
+/// <summary>The names are stored; never rename one.</summary>
+public enum CaseKind { Appeal, Service, Mediation, Suggestion, Joint }
+
+/// <summary>
+/// A kind of case. The engine finds it by this mark, and runs its steps, clocks, desks and readers. A feature adds:
+/// <list type="number">
+/// <item>a class with this interface and <see cref="IFeature"/>. The engine is made of the kinds, so this class cannot ask for the engine;</item>
+/// <item>a service that files with <see cref="CaseService.File"/>, and takes steps of its own with <see cref="CaseService.Act"/>;</item>
+/// <item>tables for what only it knows, by the id of the case, and a route that reads them for whom <see cref="CaseService.Open"/> lets in.</item>
+/// </list>
+/// <c>Appeals</c> shows all three.
+/// </summary>
+public interface ICaseKind
+{
+    CaseKind Kind { get; }
+
+    CaseTerms Terms { get; }
+
+    /// <summary>
+    /// One of the engine's steps has been taken in <paramref name="file"/>, by a person or by the clock, and is not committed yet. The
+    /// kind may go on in the file, add statements to the commit, or refuse what a person asked for.
+    /// </summary>
+    Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(new Changes());
+}
+
+/// <summary>In what the cases of one kind differ from others.</summary>
+/// <param name="Roles">The posts that make up a desk. None: the parties are among themselves, and nothing is audited.</param>
+public sealed record CaseTerms(Role[] Roles)
+{
+    /// <summary>Where an uninvolved officer holds this post at the desk, the case is theirs from the start.</summary>
+    public Role? First { get; init; }
+
+    /// <summary>For accepting or declining, where that has a limit of its own.</summary>
+    public Limit? AcceptWithin { get; init; }
+
+    /// <summary>For taking an answer or a declined case up a level directly. Null: only the second 没解决 does that.</summary>
+    public Limit? RaiseWithin { get; init; }
+
+    /// <summary>An answer comes to one of these. They are stored, and the client has words for them. None: it is text alone.</summary>
+    public string[] Outcomes { get; init; } = [];
+
+    /// <summary>Steps of the engine that nobody can ask for in this kind.</summary>
+    public CaseStep[] Without { get; init; } = [];
+
+    /// <summary>At its deadline it closes as <see cref="CaseEnding.Lapsed"/>, and does not go to the level above.</summary>
+    public bool Lapses { get; init; }
+}

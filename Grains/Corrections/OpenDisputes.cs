@@ -1,0 +1,13 @@
+using Storage;
+
+namespace Grains.Corrections;
+
+/// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
+public sealed class OpenDisputes(HubDatabase database) : IFeature
+{
+    public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
+
+    public Task<HashSet<string>> OfHours(int year) => Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
+
+    private async Task<HashSet<string>> Members(Sql which) => [.. await database.Query<string>($"select member from correction where state = 'Open' and {which}")];
+}

@@ -1,0 +1,34 @@
+using Grains.Settings;
+
+namespace Grains.Time;
+
+/// <summary>The days off and the weekends that are worked, for every deadline in the hub.</summary>
+[Section("Calendar", Applies.AfterRestart)]
+public sealed class CalendarOptions
+{
+    /// <summary>Public holidays, as yyyy-MM-dd. A year of which no day is named here or below has the official ones, where the hub knows them.</summary>
+    public IList<DateOnly> Holidays { get; set; } = [];
+
+    /// <summary>Saturdays and Sundays that are worked in exchange for a holiday.</summary>
+    public IList<DateOnly> WorkedWeekends { get; set; } = [];
+}
+
+/// <summary>The State Council's calendar (国务院办公厅关于2026年部分节假日安排的通知). That of each year is published late in the year before.</summary>
+public static class OfficialCalendar
+{
+    private static readonly DateOnly[] Holidays =
+    [
+        .. Days(2026, 1, 1, 3), .. Days(2026, 2, 15, 23), .. Days(2026, 4, 4, 6), .. Days(2026, 5, 1, 5), .. Days(2026, 6, 19, 21), .. Days(2026, 9, 25, 27), .. Days(2026, 10, 1, 7),
+    ];
+
+    private static readonly DateOnly[] Worked = [new(2026, 1, 4), new(2026, 2, 14), new(2026, 2, 28), new(2026, 5, 9), new(2026, 9, 20), new(2026, 10, 10)];
+
+    /// <summary>The operator's days for each year of which they name one, and the official days for the other years.</summary>
+    public static WorkingDays With(HubCalendar calendar, DateOnly[] holidays, DateOnly[] worked)
+    {
+        var named = holidays.Concat(worked).Select(static day => day.Year).ToHashSet();
+        return new WorkingDays(calendar, holidays.Concat(Holidays.Where(day => !named.Contains(day.Year))), worked.Concat(Worked.Where(day => !named.Contains(day.Year))));
+    }
+
+    private static IEnumerable<DateOnly> Days(int year, int month, int first, int last) => Enumerable.Range(first, last - first + 1).Select(day => new DateOnly(year, month, day));
+}

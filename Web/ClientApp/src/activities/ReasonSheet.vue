@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import TextField from './TextField.vue'
+
+export interface Reasoned {
+  title: string
+  hint?: string
+  /** What stands in the field at first. */
+  text?: string
+  label?: string
+  optional?: boolean
+  send: (requestId: string, text: string) => Promise<unknown>
+}
+
+/** A step that takes one text, mostly its reason. */
+const props = defineProps<{ step: Reasoned; reload: () => Promise<unknown> }>()
+const emit = defineEmits<{ close: [] }>()
+const text = ref(props.step.text ?? '')
+
+async function run(requestId: string) {
+  await props.step.send(requestId, text.value).finally(props.reload)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="step.title"
+    :confirm="$t('act.confirm')"
+    testid="reason-send"
+    :run="run"
+    @close="emit('close')"
+  >
+    <TextField
+      v-model="text"
+      :label="step.label ?? $t('activity.reason')"
+      :hint="step.hint"
+      :optional="step.optional"
+      lines
+      testid="reason"
+    />
+  </FormSheet>
+</template>

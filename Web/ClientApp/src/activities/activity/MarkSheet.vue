@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { BidCriterion, BidView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+
+const props = defineProps<{
+  id: string
+  bid: BidView
+  criteria: BidCriterion[]
+  reload: () => Promise<unknown>
+}>()
+const emit = defineEmits<{ close: [] }>()
+const marks = reactive<number[]>([])
+
+async function send(requestId: string) {
+  await post(
+    '/api/activities/{id}/marks',
+    { requestId, unit: props.bid.unit, marks },
+    { id: props.id },
+  ).finally(props.reload)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="bid.name"
+    :confirm="$t('activity.send')"
+    testid="marks-send"
+    :run="send"
+    @close="emit('close')"
+  >
+    <label v-for="(it, nth) in criteria" :key="nth" class="field"
+      ><span>{{ $t('activity.bid.weighted', { name: it.name, n: it.weight }) }}</span
+      ><input
+        v-model.number="marks[nth]"
+        class="input"
+        type="number"
+        min="0"
+        max="10"
+        required
+        data-testid="mark"
+    /></label>
+    <p class="small quiet">{{ $t('activity.bid.markHint') }}</p>
+  </FormSheet>
+</template>

@@ -1,0 +1,133 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import type { ActivityPage, HostUnit } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { fromField, toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import TextField from '../TextField.vue'
+import UnitSelect from '../UnitSelect.vue'
+
+/** Proposes an activity to one of `units`, or changes `activity`. */
+const KINDS = ['roadshow', 'matching', 'sharing', 'visit', 'aid', 'show', 'other'] as const
+const OPTIONS_MOST = 3
+const props = defineProps<{ units?: HostUnit[]; activity?: ActivityPage }>()
+const emit = defineEmits<{ close: []; saved: [id: string] }>()
+const { t } = useFormat()
+// The page goes on reading while the sheet is open; what is saved names the plan that it began with.
+const was = props.activity
+const node = ref(props.units?.[0]?.id ?? '')
+const form = reactive({
+  kind: was?.brief.kind ?? 'sharing',
+  title: was?.brief.title ?? '',
+  about: was?.about ?? '',
+  place: was?.place ?? '',
+  membersOnly: was?.brief.membersOnly ?? false,
+})
+const options = reactive(
+  was?.options.map((it) => ({
+    title: it.title,
+    from: toField(it.startsAt),
+    to: toField(it.endsAt),
+    places: it.places,
+  })) ?? [{ title: '', from: '', to: '', places: 30 }],
+)
+
+async function save(requestId: string) {
+  const plan = {
+    ...form,
+    options: options.map(({ from, to, ...it }) => ({
+      ...it,
+      startsAt: fromField(from),
+      endsAt: fromField(to),
+    })),
+  }
+  if (was)
+    await post('/api/activities/{id}', { requestId, revision: was.revision, plan }, { id: was.brief.id })
+  emit('saved', was?.brief.id ?? (await post('/api/activities', { requestId, node: node.value, plan })).id)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t(was ? 'activity.change' : 'activity.propose')"
+    :confirm="t(was ? 'act.save' : 'activity.send')"
+    testid="plan-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <UnitSelect v-if="units" v-model="node" :label="t('activity.fields.node')" :units="units" />
+    <fieldset>
+      <legend class="legend">{{ t('activity.fields.kind') }}</legend>
+      <div class="choices">
+        <label v-for="it in KINDS" :key="it" class="choice"
+          ><input v-model="form.kind" type="radio" name="kind" :value="it" /><span>{{
+            t(`activity.kinds.${it}`)
+          }}</span></label
+        >
+      </div>
+    </fieldset>
+    <p v-if="form.kind === 'aid'" class="small">{{ t('activity.households') }}</p>
+    <TextField v-model="form.title" :label="t('activity.fields.title')" testid="plan-title" />
+    <TextField v-model="form.place" :label="t('activity.fields.place')" testid="plan-place" />
+    <TextField v-model="form.about" :label="t('activity.fields.about')" lines optional />
+    <fieldset>
+      <legend class="legend">{{ t('activity.fields.who') }}</legend>
+      <div class="choices">
+        <label v-for="it in [false, true]" :key="`${it}`" class="choice"
+          ><input v-model="form.membersOnly" type="radio" name="who" :value="it" /><span>{{
+            t(it ? 'activity.membersOnly' : 'activity.everybody')
+          }}</span></label
+        >
+      </div>
+    </fieldset>
+    <fieldset v-for="(it, nth) in options" :key="nth" class="stack">
+      <TextField
+        v-if="options.length > 1"
+        v-model="it.title"
+        :label="t('activity.fields.option', { n: nth + 1 })"
+        optional
+      />
+      <label class="field"
+        ><span>{{ t('activity.fields.from') }}</span
+        ><input v-model="it.from" class="input" type="datetime-local" required data-testid="plan-from"
+      /></label>
+      <label class="field"
+        ><span>{{ t('activity.fields.to') }}</span
+        ><input
+          v-model="it.to"
+          class="input"
+          type="datetime-local"
+          :min="it.from"
+          required
+          data-testid="plan-to"
+      /></label>
+      <label class="field"
+        ><span>{{ t('activity.fields.places') }}</span
+        ><input
+          v-model.number="it.places"
+          class="input"
+          type="number"
+          min="1"
+          max="2000"
+          required
+          data-testid="plan-places"
+      /></label>
+    </fieldset>
+    <p class="row">
+      <button
+        v-if="options.length < OPTIONS_MOST"
+        type="button"
+        class="button slim"
+        @click="options.push({ ...options.at(-1)!, title: '' })"
+      >
+        {{ t('activity.addOption') }}
+      </button>
+      <button v-if="options.length > 1" type="button" class="button slim bare" @click="options.pop()">
+        {{ t('activity.removeLast') }}
+      </button>
+    </p>
+    <p v-if="units" class="small quiet">{{ t('activity.proposeHint') }}</p>
+  </FormSheet>
+</template>

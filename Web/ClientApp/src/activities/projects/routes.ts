@@ -1,0 +1,15 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  {
+    path: '/activities/projects',
+    component: () => import('./Projects.vue'),
+    meta: { tab: { order: 3, zh: '项目', en: 'Projects' }, words: ['activity'] },
+  },
+  {
+    path: '/activities/projects/:id',
+    component: () => import('./Project.vue'),
+    props: true,
+    meta: { words: ['activity', 'volunteering'] },
+  },
+] satisfies RouteRecordRaw[]

@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import Pending from '@/member/training/Pending.vue'
+import { get } from '@/shared/api/http'
+import { useFormat } from '@/shared/format/useFormat'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { hoursOf } from './hours'
+
+const props = defineProps<{ id: string }>()
+const { t, date } = useFormat()
+const { data, refusal, load } = useLoaded(() => get('/api/volunteering/stints/{id}', { id: props.id }))
+const print = () => window.print()
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <p class="spread tools">
+      <RouterLink class="link" to="/activities/volunteering">‹ {{ t('volunteering.title') }}</RouterLink>
+      <button v-if="data" type="button" class="button slim" @click="print">
+        {{ t('volunteering.certificate.print') }}
+      </button>
+    </p>
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <article v-else class="card main stack" data-testid="stint-certificate">
+      <h1>{{ t('volunteering.certificate.title') }}</h1>
+      <p>
+        {{
+          t('volunteering.certificate.text', {
+            name: data.name,
+            day: date(data.day),
+            work: data.work,
+            n: hoursOf(data.minutes),
+          })
+        }}
+      </p>
+      <p class="issuer"><b>{{ data.hostName }}</b><br />{{ date(data.decidedAt!) }}</p>
+      <p class="tiny quiet">{{ t('volunteering.certificate.number', { id }) }}</p>
+    </article>
+  </div>
+</template>
+
+<style scoped>
+article {
+  gap: 28px;
+  padding: 40px 28px;
+}
+h1 {
+  text-align: center;
+}
+.issuer {
+  justify-self: end;
+  text-align: right;
+}
+@media print {
+  .tools {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef } from 'vue'
+import type { OwnDisclosure } from '@/shared/api/schema'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { dateOf } from '@/shared/format/time'
+import { call } from './call'
+import Note from './Note.vue'
+import Pictures from './Pictures.vue'
+import { locale, words } from './words'
+
+/** A report as its code shows it. Right after sending there is no `report` yet, and `files` are still to follow. */
+const props = defineProps<{ receipt: string; report?: OwnDisclosure; files?: File[] }>()
+const emit = defineEmits<{ leave: [] }>()
+const shown = shallowRef(props.report)
+const left = shallowRef(props.files ?? [])
+const text = ref('')
+const date = (day: string) => dateOf(Date.parse(day), locale.value)
+
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  const { receipt } = props
+  try {
+    if (text.value.trim()) await call('/api/box/add', { receipt, requestId, text: text.value })
+    text.value = ''
+    renew()
+    for (const file of left.value) {
+      await call('/api/box/picture', file, { 'X-Receipt': receipt })
+      left.value = left.value.filter((it) => it !== file)
+    }
+  } finally {
+    shown.value = await call<OwnDisclosure>('/api/box/open', { receipt })
+  }
+})
+onMounted(() => props.report ?? submit())
+</script>
+
+<template>
+  <p v-if="files" class="card" role="status" data-testid="box-sent">{{ words.sent }}</p>
+  <section v-if="shown" class="card main stack">
+    <h2 data-testid="box-state">{{ words.state[shown.state] }}</h2>
+    <p v-if="shown.noReader" class="fault">{{ words.noReader }}</p>
+    <p v-else-if="shown.due">
+      {{ words[shown.state === 'filed' ? 'decideBy' : 'answerBy'](date(shown.due)) }}
+    </p>
+    <p class="small quiet" data-testid="box-facts">
+      {{
+        [words.dated(date(shown.day)), shown.pictures && words.stored(shown.pictures)]
+          .filter(Boolean)
+          .join(' · ')
+      }}
+    </p>
+    <ol class="list">
+      <li v-for="(it, at) in shown.texts" :key="at" data-testid="box-said">
+        <p class="row small">
+          <b>{{ it.act ? words.acts[it.act] : words.you }} {{ it.body }}</b>
+          <span class="quiet">{{ date(it.day) }}</span>
+          <span v-if="it.waiting" class="tag">{{ words.waiting }}</span>
+        </p>
+        <p class="said">{{ it.text }}</p>
+      </li>
+    </ol>
+  </section>
+  <form class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit" @input="renew">
+    <label class="field">
+      <span>{{ words.add }}</span>
+      <textarea
+        v-model="text"
+        class="input"
+        rows="4"
+        maxlength="4000"
+        :required="!!shown && !left.length"
+        data-testid="box-add"
+      />
+    </label>
+    <Pictures v-model="left" :stored="shown?.pictures ?? 0" />
+    <Note :refusal="refusal" />
+    <button class="button primary" :aria-busy="busy" data-testid="box-add-send">{{ words.addSend }}</button>
+  </form>
+  <button type="button" class="button" data-testid="box-leave" @click="emit('leave')">
+    {{ words.leave }}
+  </button>
+</template>
+
+<style scoped>
+.said {
+  white-space: pre-wrap;
+}
+</style>

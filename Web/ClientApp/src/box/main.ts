@@ -1,0 +1,11 @@
+// The reporter's page is a client of its own: no session, no live connection, no service worker, and nothing is stored.
+import { createApp } from 'vue'
+import { sayFaults } from '@/shared/components/faults'
+import '@/shared/styles/tokens.css'
+import '@/shared/styles/base.css'
+import Box from './Box.vue'
+
+// Going back must not bring up what the last person had open.
+addEventListener('pageshow', (event) => event.persisted && location.reload())
+sayFaults()
+createApp(Box).mount('#app')

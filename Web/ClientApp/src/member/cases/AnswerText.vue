@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import type { CaseAnswer, CaseKind } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+import { useCaseWords } from './useCaseWords'
+
+/** One version of an answer. */
+defineProps<{ answer: CaseAnswer; kind: CaseKind }>()
+const { t, date } = useFormat()
+const { kindWord } = useCaseWords()
+</script>
+
+<template>
+  <div class="stack">
+    <h3 v-if="answer.outcome" data-testid="answer-outcome">
+      {{ kindWord(kind, 'outcomes', answer.outcome) }}
+    </h3>
+    <dl>
+      <template v-for="it in ['decision', 'findings', 'rule', 'remedy'] as const" :key="it">
+        <dt class="small quiet">{{ t(`cases.answer.${it}`) }}</dt>
+        <dd>{{ answer[it] }}</dd>
+      </template>
+    </dl>
+    <p class="small quiet">
+      {{
+        t('cases.answer.by', {
+          name: answer.officerName,
+          node: answer.nodeName,
+          day: date(answer.at),
+          n: answer.version,
+        })
+      }}
+    </p>
+  </div>
+</template>
+
+<style scoped>
+dd {
+  margin: 0 0 8px;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import Case from '@/member/cases/Case.vue'
+import CaseRow from '@/member/cases/CaseRow.vue'
+import { withKinds } from '@/member/cases/kinds'
+import Stale from '@/member/cases/Stale.vue'
+import { useKeptList } from '@/member/cases/useKeptList'
+import { get } from '@/shared/api/http'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNotice } from '@/shared/live/useNotice'
+import Either from '@/shared/pages/Either.vue'
+
+/** One list of all kinds, the earliest deadline first, and beside it the case that is chosen. */
+defineProps<{ id?: string }>()
+const { t, count } = useFormat()
+const done = ref(false)
+const lateBelow = ref(0)
+const shown = ref<InstanceType<typeof Case>>()
+const list = useKeptList(
+  async (after) => {
+    const page = await withKinds(get('/api/cases', { done: done.value, after }))
+    lateBelow.value = page.lateBelow
+    return page
+  },
+  [done],
+)
+const { items, next, refusal } = list
+useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
+</script>
+
+<template>
+  <div class="page split" :class="{ chosen: id }">
+    <div class="stack">
+      <h1>{{ t('cases.desk.title') }}</h1>
+      <Either
+        v-model="done"
+        :label="t('cases.desk.title')"
+        :off="[t('cases.desk.running'), 'cases-running']"
+        :on="[t('cases.desk.done'), 'cases-done']"
+      />
+      <p v-if="lateBelow" class="quiet" data-testid="late-below">
+        {{ t('cases.desk.lateBelow', { n: count(lateBelow) }) }}
+      </p>
+      <Stale :list="list" />
+      <Loading v-if="!items && !refusal" :rows="5" />
+      <StateBlock
+        v-else-if="items && !items.length"
+        class="card"
+        :text="t(done ? 'cases.desk.noneDone' : 'cases.desk.none')"
+      />
+      <ol v-else-if="items" class="list card">
+        <CaseRow
+          v-for="it in items"
+          :key="it.id"
+          :summary="it"
+          :to="`/org/cases/${it.id}`"
+          :current="it.id === id"
+        />
+      </ol>
+      <button v-if="next" type="button" class="button" @click="list.more">{{ t('cases.desk.more') }}</button>
+      <RouterLink to="/org/case-limits" class="link" data-testid="case-limits">{{
+        t('cases.limits.title')
+      }}</RouterLink>
+    </div>
+    <div class="stack">
+      <template v-if="id">
+        <RouterLink to="/org/cases" class="link back">{{ t('cases.desk.back') }}</RouterLink>
+        <Case ref="shown" :key="id" :door="{ id }" heading="h2" />
+      </template>
+      <StateBlock v-else :text="t('cases.desk.choose')" />
+    </div>
+  </div>
+</template>

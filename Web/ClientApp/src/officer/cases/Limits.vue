@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get, post } from '@/shared/api/http'
+import type { CaseLimit, CaseLimitView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { useList } from '@/shared/pages/useList'
+
+/** The time limits that are policy, each with its versions. */
+const { t, date } = useFormat()
+const maySet = ref(false)
+const list = useList(async () => {
+  const view = await get('/api/case-limits')
+  maySet.value = view.maySet
+  return { items: view.limits }
+})
+const form = ref<{ name: CaseLimit; days: number; starts: string; source: string }>()
+const limit = (of: CaseLimitView, n: number) => t(`cases.limits.units.${of.today.unit}`, { n })
+
+async function save(requestId: string) {
+  await post('/api/case-limits', { requestId, ...form.value! })
+  form.value = undefined
+  await list.load()
+}
+</script>
+
+<template>
+  <ListPage :title="t('cases.limits.title')" :lead="t('cases.limits.lead')" :list="list" empty="">
+    <template #default="{ items }">
+      <ul class="list card">
+        <li v-for="it in items" :key="it.name" class="stack" data-testid="case-limit">
+          <div class="spread">
+            <div>
+              <h2>{{ t(`cases.limits.names.${it.name}`) }}</h2>
+              <p>{{ limit(it, it.today.count) }}</p>
+            </div>
+            <button
+              v-if="maySet"
+              type="button"
+              class="button slim"
+              :data-testid="`limit-${it.name}`"
+              @click="form = { name: it.name, days: it.today.count, starts: '', source: '' }"
+            >
+              {{ t('cases.limits.change') }}
+            </button>
+          </div>
+          <p v-for="one in it.versions" :key="one.version" class="small quiet">
+            {{
+              t('cases.limits.version', {
+                day: date(one.starts),
+                limit: limit(it, one.days),
+                name: one.setByName,
+                source: one.source,
+              })
+            }}
+          </p>
+        </li>
+      </ul>
+    </template>
+    <template #below>
+      <FormSheet
+        v-if="form"
+        :title="t(`cases.limits.names.${form.name}`)"
+        :confirm="t('act.save')"
+        testid="limit-save"
+        :run="save"
+        @close="form = undefined"
+      >
+        <label class="field">
+          <span>{{ t('cases.limits.days') }}</span>
+          <input v-model.number="form.days" type="number" min="1" max="365" class="input" required />
+        </label>
+        <label class="field">
+          <span>{{ t('cases.limits.starts') }}</span>
+          <input v-model="form.starts" type="date" class="input" required />
+        </label>
+        <label class="field">
+          <span>{{ t('cases.limits.source') }}</span>
+          <input v-model="form.source" class="input" maxlength="500" required />
+        </label>
+      </FormSheet>
+    </template>
+  </ListPage>
+</template>

@@ -1,0 +1,106 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import { get } from '@/shared/api/http'
+import type { Unlocked } from '@/shared/api/schema'
+import { vFault } from '@/shared/components/faults'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import type { Ask } from './useKey'
+
+/** The passphrase: typing it, setting the first one, changing it, or starting anew without it. */
+const props = defineProps<{ ask: Ask }>()
+const emit = defineEmits<{ open: [token: string] }>()
+const { data, refusal: failed, load } = useLoaded(() => get('/api/sealed/key'))
+const chosen = ref<'unlock' | 'change' | 'anew'>('unlock')
+const way = computed(() => (data.value?.hasKey ? chosen.value : 'first'))
+const [text, again, proof] = [ref(''), ref(''), ref('')]
+const made = shallowRef<Unlocked>()
+const { busy, refusal, submit } = useSubmit(async () => {
+  const body = { text: text.value, proof: proof.value, anew: way.value === 'anew' }
+  const unlocked = await props.ask<Unlocked>(way.value === 'unlock' ? 'unlock' : 'key', body)
+  text.value = again.value = proof.value = ''
+  if (unlocked.recovery) made.value = unlocked
+  else emit('open', unlocked.token)
+})
+const print = () => window.print()
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ $t('sealed.title') }}</h1>
+    <StateBlock v-if="failed" class="card" :refusal="failed" retry @retry="load" />
+    <Loading v-else-if="!data" :rows="2" />
+    <section v-else-if="made" class="card stack">
+      <h2>{{ $t('sealed.recovery') }}</h2>
+      <p class="code figure" data-testid="sealed-recovery">{{ made.recovery }}</p>
+      <p>{{ $t('sealed.recoveryLine') }}</p>
+      <div class="row">
+        <button type="button" class="button primary" @click="print">{{ $t('sealed.print') }}</button>
+        <button type="button" class="button" data-testid="sealed-kept" @click="emit('open', made.token)">
+          {{ $t('sealed.kept') }}
+        </button>
+      </div>
+    </section>
+    <form v-else class="card stack" autocomplete="off" @submit.prevent="submit">
+      <p>{{ $t(`sealed.lead.${way}`) }}</p>
+      <label v-if="way === 'change'" class="field">
+        <span>{{ $t('sealed.proof') }}</span>
+        <input v-model="proof" class="input" type="password" autocomplete="off" required />
+      </label>
+      <label class="field">
+        <span>{{ $t(way === 'unlock' ? 'sealed.passphrase' : 'sealed.fresh') }}</span>
+        <input
+          v-model="text"
+          class="input"
+          type="password"
+          autocomplete="off"
+          maxlength="128"
+          required
+          data-testid="sealed-passphrase"
+        />
+      </label>
+      <label v-if="way !== 'unlock'" class="field">
+        <span>{{ $t('sealed.again') }}</span>
+        <input
+          v-model="again"
+          v-fault="again !== text && $t('sealed.differs')"
+          class="input"
+          type="password"
+          autocomplete="off"
+          data-testid="sealed-again"
+        />
+      </label>
+      <RefusalNote :refusal="refusal" />
+      <button class="button primary" :aria-busy="busy" data-testid="sealed-unlock">
+        {{ $t(`sealed.go.${way}`) }}
+      </button>
+      <div v-if="way !== 'first'" class="row">
+        <button
+          v-if="way !== 'anew'"
+          type="button"
+          class="button slim bare"
+          @click="chosen = way === 'unlock' ? 'change' : 'anew'"
+        >
+          {{ $t(way === 'unlock' ? 'sealed.forgot' : 'sealed.lost') }}
+        </button>
+        <button v-if="way !== 'unlock'" type="button" class="button slim bare" @click="chosen = 'unlock'">
+          {{ $t('act.cancel') }}
+        </button>
+      </div>
+    </form>
+  </div>
+</template>
+
+<style scoped>
+.code {
+  font-size: 1.25rem;
+}
+@media print {
+  .row {
+    display: none;
+  }
+}
+</style>

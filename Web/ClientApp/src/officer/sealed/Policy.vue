@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { get, post } from '@/shared/api/http'
+import type { DisclosurePolicy } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import Quarters from './Quarters.vue'
+
+/** How often reports are delivered and how long they are kept. */
+const HOURS = [1, 2, 3, 4, 6, 8, 12, 24]
+const { t, date } = useFormat()
+const { data, refusal, load } = useLoaded(() => get('/api/disclosure-policy'))
+const form = ref<DisclosurePolicy>()
+const tomorrow = toField(serverNow() + 86_400_000).slice(0, 10)
+
+async function save(requestId: string) {
+  await post('/api/disclosure-policy', { requestId, ...form.value! })
+  form.value = undefined
+  await load()
+}
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('sealed.policy') }}</h1>
+    <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
+    <Loading v-else-if="!data" :rows="3" />
+    <template v-else>
+      <section class="card stack">
+        <p>{{ t('sealed.every', { n: data.policy.hours }) }}</p>
+        <p>{{ t('sealed.keptFor', { n: data.policy.years }) }}</p>
+        <p v-if="data.policy.version" class="small quiet">
+          {{ t('sealed.version', { ...data.policy, since: date(data.policy.since) }) }}
+        </p>
+        <div v-if="data.mayChange">
+          <button
+            type="button"
+            class="button slim"
+            @click="form = { ...data.policy, reason: '', source: '', since: tomorrow }"
+          >
+            {{ t('sealed.amend') }}
+          </button>
+        </div>
+      </section>
+      <Quarters :quarters="data.quarters" />
+    </template>
+    <FormSheet
+      v-if="form"
+      :title="t('sealed.policy')"
+      :confirm="t('act.save')"
+      testid="policy-save"
+      :run="save"
+      @close="form = undefined"
+    >
+      <label class="field">
+        <span>{{ t('sealed.hours') }}</span>
+        <select v-model="form.hours" class="input">
+          <option v-for="it in HOURS" :key="it" :value="it">{{ it }}</option>
+        </select>
+      </label>
+      <label class="field">
+        <span>{{ t('sealed.years') }}</span>
+        <input v-model.number="form.years" class="input" type="number" min="1" max="30" required />
+      </label>
+      <label v-for="it in ['reason', 'source'] as const" :key="it" class="field">
+        <span>{{ t(`sealed.${it}`) }}</span>
+        <input v-model="form[it]" class="input" maxlength="200" required />
+      </label>
+      <label class="field">
+        <span>{{ t('sealed.since') }}</span>
+        <input v-model="form.since" class="input" type="date" :min="tomorrow" required />
+      </label>
+      <p class="small quiet">{{ t('sealed.amendLine') }}</p>
+    </FormSheet>
+  </div>
+</template>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import TextField from '@/member/cases/TextField.vue'
+import { useCaseWords } from '@/member/cases/useCaseWords'
+import { get, post } from '@/shared/api/http'
+import type { CaseView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import DecisionText from './DecisionText.vue'
+
+/** The part of an appeal's page that other cases don't have: the decision, and whether it holds. */
+const props = defineProps<{ view: CaseView; code?: string }>()
+const emit = defineEmits<{ changed: [] }>()
+const { id } = props.view.summary
+const { lastDay } = useCaseWords()
+const { data, load } = useLoaded(() => get('/api/appeals/{id}', { id }))
+watch(() => props.view, load)
+const form = ref<{ order: 'extend' | 'suspend'; reason: string }>()
+
+async function send(requestId: string) {
+  const { order, reason } = form.value!
+  await post(`/api/appeals/{id}/${order}`, { requestId, reason }, { id })
+  form.value = undefined
+  emit('changed')
+}
+</script>
+
+<template>
+  <section v-if="data" class="card stack" data-testid="appealed" :data-state="data.state">
+    <h2>{{ $t('appeals.decision') }}</h2>
+    <DecisionText :decision="data.decision" :body-name="data.bodyName" />
+    <p>{{ $t(`appeals.states.${data.state}`) }}</p>
+    <p v-if="view.summary.state === 'filed'" class="small quiet">
+      {{ $t('appeals.dueBy', { day: lastDay(view.dueAt) }) }}
+    </p>
+    <div v-if="data.mayExtend || data.maySuspend" class="row">
+      <button
+        v-for="order in (['suspend', 'extend'] as const).filter((it) =>
+          it === 'extend' ? data!.mayExtend : data!.maySuspend,
+        )"
+        :key="order"
+        type="button"
+        class="button slim"
+        :data-testid="`appeal-${order}`"
+        @click="form = { order, reason: '' }"
+      >
+        {{ $t(`appeals.do.${order}`) }}
+      </button>
+    </div>
+    <FormSheet
+      v-if="form"
+      :title="$t(`appeals.do.${form.order}`)"
+      :confirm="$t(`appeals.do.${form.order}`)"
+      testid="order-send"
+      :run="send"
+      @close="form = undefined"
+    >
+      <p class="quiet">{{ $t(`appeals.hints.${form.order}`) }}</p>
+      <TextField
+        v-model="form.reason"
+        :label="$t('appeals.why')"
+        :readers="$t('cases.readers.all')"
+        testid="order-reason"
+      />
+    </FormSheet>
+  </section>
+</template>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { casePath } from '@/member/cases/api'
+import Readership from '@/member/cases/Readership.vue'
+import TextField from '@/member/cases/TextField.vue'
+import type { AppealableDecision } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import DecisionText from './DecisionText.vue'
+import { titleOf } from './titleOf'
+import { useAppeal } from './useAppeal'
+
+/** A decision of the hub, who would review it, and the one tap. Grounds can be added now or later. */
+const props = defineProps<{ item: AppealableDecision }>()
+const { decision } = props.item
+const text = ref('')
+const { readership, fault, preview, file } = useAppeal(
+  () => ({
+    decision: decision.key,
+    subject: [...titleOf(decision)].slice(0, 100).join(''),
+    text: text.value,
+  }),
+  props.item.readership,
+)
+const { busy, refusal, submit } = useSubmit(file)
+// For the sentence that names the outside body.
+if (!props.item.case && !props.item.readership) void preview()
+</script>
+
+<template>
+  <li class="stack" data-testid="decision" :data-kind="decision.kind">
+    <DecisionText :decision="decision" :body-name="item.bodyName" />
+    <RouterLink v-if="item.case" class="link" :to="casePath(item.case)">{{ $t('appeals.filed') }}</RouterLink>
+    <template v-else>
+      <details v-if="item.readership" class="fold">
+        <summary>{{ $t('appeals.addGrounds') }}</summary>
+        <TextField v-model="text" :label="$t('appeals.grounds')" optional testid="appeal-text" />
+      </details>
+      <Readership v-if="readership" :node-name="readership.nodeName" :officers="readership.officers" />
+      <RefusalNote :refusal="refusal ?? fault" />
+      <p v-if="item.readership">
+        <button type="button" class="button slim" :aria-busy="busy" data-testid="appeal" @click="submit">
+          {{ $t('appeals.file') }}
+        </button>
+      </p>
+    </template>
+  </li>
+</template>

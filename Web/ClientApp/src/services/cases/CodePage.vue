@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { readCase } from '@/member/cases/api'
+import Case from '@/member/cases/Case.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+
+/** For people without an account. The code stays in this page: it is in no address and no storage. */
+const typed = ref('')
+const code = ref<string>()
+const shown = ref<InstanceType<typeof Case>>()
+const { busy, refusal, submit } = useSubmit(async () => {
+  await readCase({ code: typed.value })
+  code.value = typed.value
+})
+</script>
+
+<template>
+  <div v-if="code" class="page narrow stack">
+    <Case ref="shown" :door="{ code }" heading="h1" />
+    <button type="button" class="button" data-testid="case-refresh" @click="shown?.load()">
+      {{ $t('cases.code.refresh') }}
+    </button>
+  </div>
+  <form v-else class="page narrow stack" @submit.prevent="submit">
+    <h1>{{ $t('cases.code.title') }}</h1>
+    <p class="quiet">{{ $t('cases.code.lead') }}</p>
+    <label class="field">
+      <span>{{ $t('cases.code.label') }}</span>
+      <input
+        v-model="typed"
+        class="input"
+        required
+        autocomplete="off"
+        autocapitalize="characters"
+        spellcheck="false"
+        data-testid="case-code"
+      />
+    </label>
+    <RefusalNote :refusal="refusal" />
+    <button class="button primary" :aria-busy="busy" data-testid="case-code-open">
+      {{ $t('cases.code.open') }}
+    </button>
+  </form>
+</template>
