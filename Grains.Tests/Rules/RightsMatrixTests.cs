@@ -2,10 +2,10 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Grains.Absences;
 using Grains.Activities;
+using Grains.Appeals;
 using Grains.Assessments;
 using Grains.Attestations;
 using Grains.Branches;
-using Grains.Appeals;
 using Grains.Bulletins;
 using Grains.Cards;
 using Grains.Cases;
@@ -224,6 +224,8 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetCaseLimit)),
         .. Of("one's own", typeof(FileAppeal)),
         .. Of("the reviewer", typeof(AppealOrder)),
+        .. Of("an unlocked 纪检委员 who holds the report's key", typeof(Grains.Disclosures.Reading), typeof(Grains.Disclosures.DeskStep)),
+        .. Of("the root's secretary", typeof(Grains.Disclosures.SetDisclosurePolicy)),
         .. Of("the author of the message", typeof(MakeSuggestion)),
         .. Of("its owner", typeof(AnswerSuggestion)),
         .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Web.Tokens;
 
 namespace Web.Disclosures;
 
@@ -45,7 +46,8 @@ public sealed class Unobserved(RequestDelegate next)
         if (IsAmong(Reporters, context.Request))
         {
             context.Request.Headers.Remove("Cookie");
-            context.Request.Headers.Remove("Authorization");
+            // A program's token is refused as on every other route. No browser sends one, but a proxy may have asked it for a password.
+            context.Request.Headers.Authorization = TokenGate.HasToken(context.Request) ? context.Request.Headers.Authorization : default;
         }
 
         if (!context.Request.Path.StartsWithSegments("/sw.js"))
