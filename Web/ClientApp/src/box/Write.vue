@@ -117,7 +117,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
   padding: 12px 4px;
   background: var(--sunken);
   border-radius: var(--r-m);
-  font-size: 1.25rem;
+  font-size: 1.1875rem;
   text-align: center;
 }
 </style>

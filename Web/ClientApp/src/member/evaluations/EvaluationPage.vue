@@ -111,6 +111,7 @@ const cancel = ({ requestId }: Proceed) =>
           :ask="t('evaluations.why')"
           :run="dispute"
         />
+        <AppealLink v-if="view.own.grade !== 'excellent'" />
       </template>
       <p v-if="stage === 'review'" class="small quiet">
         {{ t('evaluations.reviewLine', { day: day(view.evaluation.reviewEndsAt! - 1) }) }}

@@ -96,7 +96,7 @@ const print = () => window.print()
 
 <style scoped>
 .code {
-  font-size: 1.25rem;
+  font-size: 1.1875rem;
 }
 @media print {
   .row {

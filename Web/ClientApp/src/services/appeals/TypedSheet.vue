@@ -10,11 +10,11 @@ import { useAppeal } from './useAppeal'
 const props = defineProps<{ bodies: DecidingBody[] }>()
 const emit = defineEmits<{ close: [] }>()
 const KINDS: DecisionKind[] = ['sanction', 'appraisal', 'other']
-const typed = reactive({ kind: KINDS[0], body: props.bodies[0]?.id, day: '', names: '' })
+const typed = reactive({ kind: KINDS[0]!, body: props.bodies[0]?.id ?? '', day: '', names: '' })
 const subject = ref('')
 const text = ref('')
 const { readership, fault, file } = useAppeal(() => ({
-  typed: { ...typed, day: typed.day || undefined },
+  typed: typed.day ? { ...typed } : undefined,
   subject: subject.value,
   text: text.value,
 }))
