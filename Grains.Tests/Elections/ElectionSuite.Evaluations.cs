@@ -40,7 +40,7 @@ public abstract partial class ElectionSuite
 
         Assert.Null((await EvaluationAsync(_members[4])).Own);
         Assert.Null(await Evaluations.Release(Secretary, _id, new Proceed(Request)));
-        var end = new WorkingDays(Get<HubCalendar>(), [], []).EndOf(Now, 5);
+        var end = Get<WorkingDays>().EndOf(Now, 5);
         await PassAsync<EvaluationService>(end - Now - TimeSpan.FromMinutes(1));
         Assert.True(await EvaluationAsync(_members[4]) is { Own: { Grade: Grade.BasicallyQualified, Counts: null }, Lines: [], Excellent: [] });
         Assert.Equal(Rulebook.ElectionStage, await GradeAsync(Secretary, 4, Grade.Unqualified));

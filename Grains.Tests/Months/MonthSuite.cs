@@ -277,7 +277,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (refusal, id) = await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about));
         Assert.Null(refusal);
         var open = Assert.Single(await Corrections.OfMember(member.Member));
-        Assert.Equal(new WorkingDays(_calendar, [], []).EndOf(hub.Clock.GetUtcNow(), 5).ToUnixTimeMilliseconds(), open.DueAt);
+        Assert.Equal(hub.Services.GetRequiredService<WorkingDays>().EndOf(hub.Clock.GetUtcNow(), 5).ToUnixTimeMilliseconds(), open.DueAt);
         Assert.Equal(Rulebook.CorrectionRunning, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
 
         Assert.Equal(Rulebook.CorrectionEntered, (await Corrections.Decide(secretary, id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);

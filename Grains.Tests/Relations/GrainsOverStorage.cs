@@ -56,6 +56,7 @@ public abstract class GrainsOverStorage(DatabaseFixture database) : IAsyncLifeti
     private void AddServices(IServiceCollection services) => services
         .AddSingleton<IJournalProbe>(Commits)
         .AddSingleton<IFilingPort>(_ => Filings.Over(new FilingInbox(Database, Clock)))
+        .AddSingleton(KnownCalendar.Days)
         .AddLogging()
         .AddHubStorage(Database)
         .AddHubGrains()

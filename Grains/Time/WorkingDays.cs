@@ -11,6 +11,9 @@ public sealed class WorkingDays(HubCalendar calendar, IEnumerable<DateOnly> holi
 
     public HubCalendar Calendar => calendar;
 
+    /// <summary>Years that have only their statutory holidays, because nobody has entered the State Council's notice.</summary>
+    public IReadOnlyList<int> ProvisionalYears { get; init; } = [];
+
     public bool IsWorking(DateOnly day) =>
         _worked.Contains(day) || (day.DayOfWeek is not (DayOfWeek.Saturday or DayOfWeek.Sunday) && !_holidays.Contains(day));
 

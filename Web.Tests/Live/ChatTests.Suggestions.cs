@@ -3,6 +3,7 @@ using System.Text.Json;
 using Grains.Chats;
 using Grains.Time;
 using Grains.VirtualBranches;
+using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;
@@ -23,7 +24,7 @@ public sealed partial class ChatTests
 
         var waiting = (await owner.WaitingAsync("suggestion"))!.Value;
         var (calendar, at) = (new HubCalendar(), DateTimeOffset.FromUnixTimeMilliseconds(waiting.GetProperty("since").GetInt64()));
-        Assert.Equal(new WorkingDays(calendar, [], []).EndOf(at, 15).ToUnixTimeMilliseconds(), waiting.GetProperty("due").GetInt64());
+        Assert.Equal(_hub.Services.GetRequiredService<WorkingDays>().EndOf(at, 15).ToUnixTimeMilliseconds(), waiting.GetProperty("due").GetInt64());
         Assert.Contains("""{"figure":"suggestions","count":1}""", (await member.GetAsync($"/api/me/month?month={calendar.DateOf(at):yyyy-MM}")).Text, StringComparison.Ordinal);
         (await AnswerAsync("declined")).Expect(HttpStatusCode.BadRequest, "suggestion.answer");
         (await AnswerAsync("planned")).Expect(HttpStatusCode.BadRequest, "suggestion.answer");

@@ -88,7 +88,7 @@ public class HubServer : IAsyncLifetime
         builder.Logging.AddProvider(Logs);
         // Tests found by the hundred.
         builder.Configuration["VirtualBranch:Most"] = "1000";
-        builder.Services.AddSingleton<TimeProvider>(Clock);
+        builder.Services.AddSingleton<TimeProvider>(Clock).AddSingleton(KnownCalendar.Days);
         builder.Services.AddHubStorage(_database);
         builder.Services.AddHubGrains();
         await OrleansHost.AddAsync(

@@ -175,7 +175,7 @@ const words: typeof zh = {
     'Transfer:RemindDays': 'Working days before the deadline for a reminder',
     'Transfer:FilingRetry': 'Wait before a filing is sent again',
     'Calendar:Holidays':
-      'Public holidays ⚠ Those of 2026 are built in. Enter each later year, or deadlines will be wrong.',
+      'Public holidays ⚠ Those of 2026 are built in. A later year has only its statutory days until you enter all of its days off.',
     'Calendar:WorkedWeekends': 'Weekend days that are worked',
     'Transfer:Holidays': 'Public holidays (the former setting, which still counts; use “Holidays” instead)',
     'Transfer:WorkedWeekends': 'Weekend days that are worked (the former setting, which still counts)',

@@ -161,7 +161,8 @@ export default {
     'Transfer:StepDays': '每个环节的办理时限（工作日）',
     'Transfer:RemindDays': '到期前几个工作日提醒',
     'Transfer:FilingRetry': '报送失败后多久重试',
-    'Calendar:Holidays': '法定节假日 ⚠ 已内置 2026 年的安排；以后每年都要填写，否则时限会算错。',
+    'Calendar:Holidays':
+      '法定节假日 ⚠ 已内置 2026 年的安排；以后的年份填写之前只按法定节假日计算，填写时请填全年的放假日。',
     'Calendar:WorkedWeekends': '调休上班的周末',
     'Transfer:Holidays': '法定节假日（旧设置，仍然有效；请改填在「节假日」里）',
     'Transfer:WorkedWeekends': '调休上班的周末（旧设置，仍然有效）',
