@@ -51,6 +51,8 @@ internal sealed class Node : IGatewayObserver
         Assert.Equal(end, (await NextAsync()).Notice);
     }
 
+    public Task ToldEach(MemberNotice[] notices) => Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+
     public Task Told(string member, MemberPush push)
     {
         if (member == _member && (HearsDesk || push.Notice?.Kind != DeskGrain.Notice))

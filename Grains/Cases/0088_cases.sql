@@ -36,7 +36,7 @@ create index case_file_desk on case_file (node, deadline, id) where deadline is 
 create index case_file_above on case_file (above, deadline, id) where deadline is not null and above is not null;
 create index case_file_done on case_file (node, filed_at, id) where deadline is null;
 create index case_file_done_above on case_file (above, filed_at, id) where deadline is null and above is not null;
-create index case_file_late on case_file (node, id) where deadline is not null and late_at is not null;
+create index case_file_late on case_file (node, deadline, late_at) where deadline is not null and late_at is not null;
 create index case_file_wakes on case_file (wakes_at) where wakes_at is not null;
 create index case_file_filer on case_file (filer, kind) where closed_at is null;
 

@@ -1,4 +1,5 @@
 using Grains.Clock;
+using Grains.Rules;
 using Grains.Time;
 using Microsoft.Extensions.Logging;
 using Storage;
@@ -13,6 +14,9 @@ public sealed partial class CaseClock(CommandRunner commands, HubDatabase databa
 {
     /// <summary>Cases in one commit: on SQLite a message waits for it.</summary>
     private const int Some = 200;
+
+    /// <summary>Cases that are looked for at once.</summary>
+    private const int Many = 20_000;
 
     private Task _running = Task.CompletedTask;
 
@@ -39,15 +43,29 @@ public sealed partial class CaseClock(CommandRunner commands, HubDatabase databa
         }
     }
 
+    /// <summary>While some cases are committed, the next are read and decided.</summary>
     private async Task<bool> Next()
     {
-        var now = clock.Now();
-        if (await database.Query<string>($"select id from case_file where wakes_at <= {now} order by wakes_at limit {Some}") is not [_, ..] due)
+        var due = await database.Query<string>($"select id from case_file where wakes_at <= {clock.Now()} order by wakes_at limit {Many}");
+        var committed = Task.FromResult<Refusal?>(null);
+        // In the order of their ids, the cases of one commit share more pages of every table.
+        foreach (var some in due.Order(StringComparer.Ordinal).Chunk(Some))
         {
-            return false;
+            var changes = await Decide(some);
+            if (await committed is not null)
+            {
+                return false;
+            }
+
+            committed = commands.Run(changes);
         }
 
-        var (files, own) = (await store.Read(CaseCaller.Hub, [.. due], now, threads: true, default), new Changes());
+        return await committed is null && due.Count > 0;
+    }
+
+    private async Task<Changes> Decide(string[] ids)
+    {
+        var (files, own) = (await store.Read(CaseCaller.Hub, ids, clock.Now(), threads: true, default), new Changes());
         foreach (var file in files)
         {
             while (file.Tick() is { } step)
@@ -56,7 +74,7 @@ public sealed partial class CaseClock(CommandRunner commands, HubDatabase databa
             }
         }
 
-        return await commands.Run(CaseNews.Commit(files).Then(own)) is null;
+        return CaseNews.Commit(files).Then(own);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The clocks of cases could not act; they try again")]

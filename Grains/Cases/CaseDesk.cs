@@ -28,13 +28,16 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
     /// <summary>Running cases with the earliest deadline first, or the others with the newest first.</summary>
     public async Task<CaseDeskView> List(Actor officer, bool done, string? after, CancellationToken cancellation = default)
     {
-        var (files, next) = await Page(officer, done, after, Paging.Default, clock.Now(), cancellation);
+        var now = clock.Now();
+        var (files, next) = await Page(officer, done, after, Paging.Default, now, cancellation);
+        // All are counted in an index, without reading a row. The few that the officer takes part in are taken off.
         var late = await DeskScope.Read(DeskScope.PathsOf(officer, SitsAt), path => database.Query<long>($"""
-            select count(*) from node n join case_file c on c.node = n.id
-            where n.path > {path} and n.path < {Paths.End(path)} and c.deadline is not null and c.late_at is not null
-                and c.id not in (select p.file from case_party p where p.member = {officer.Member})
+            select (select count(*) from node n cross join case_file c where {LateBelow(path)}) - (
+                select count(distinct c.id) from case_party p cross join case_file c cross join node n where p.member = {officer.Member} and c.id = p.file and {LateBelow(path)})
             """, cancellation));
         return new CaseDeskView([.. files.Select(CaseSummary.Of)], next, late.Sum());
+
+        Sql LateBelow(string path) => $"n.path > {path} and n.path < {Paths.End(path)} and c.node = n.id and c.deadline <= {now} and c.late_at is not null";
     }
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)

@@ -74,10 +74,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             where ({CountOpen(row)}) < {OpenMost}
             """);
         changes.Must($"""
-            update case_file set node = {row.Node}, above = {row.Above}, officer = {row.Officer}, taken_at = {row.TakenAt}, state = {row.State}, ending = {row.Ending},
-                accept_by = {row.AcceptBy}, due_at = {row.DueAt}, late_at = {row.LateAt}, asked_at = {row.AskedAt}, paused_days = {row.PausedDays},
-                answered_at = {row.AnsweredAt}, closes_at = {row.ClosesAt}, closed_at = {row.ClosedAt}, reopened = {row.Reopened}, raised = {row.Raised},
-                deadline = {file.Deadline}, wakes_at = {file.WakesAt}, version = version + 1
+            update case_file set {Rest(file)} above = {row.Above}, late_at = {row.LateAt}, wakes_at = {file.WakesAt}, version = version + 1
             where id = {row.Id} and version = {row.Version}
             """);
         foreach (var it in file.Parties.Except(stored.Parties))
@@ -112,6 +109,13 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => HandOver(changes, node, $"{into}");
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => HandOver(changes, node, Parent(node));
+
+    /// <summary>Nothing for a case that only goes up, as all do after an outage: SQLite writes every index anew whose column is set.</summary>
+    private static Sql Rest(CaseFile file) => file.Row is var row && row.Version > 0 && row == file.Stored.Row with { Above = row.Above, LateAt = row.LateAt } ? (Sql)$"" : $"""
+        node = {row.Node}, officer = {row.Officer}, taken_at = {row.TakenAt}, state = {row.State}, ending = {row.Ending}, accept_by = {row.AcceptBy}, due_at = {row.DueAt},
+        asked_at = {row.AskedAt}, paused_days = {row.PausedDays}, answered_at = {row.AnsweredAt}, closes_at = {row.ClosesAt}, closed_at = {row.ClosedAt},
+        reopened = {row.Reopened}, raised = {row.Raised}, deadline = {file.Deadline},
+        """;
 
     private static Sql Parent(string node) => $"(select coalesce(parent, id) from node where id = {node})";
 

@@ -65,6 +65,13 @@ public sealed class Changes
         return this;
     }
 
+    /// <summary>The same for many members, in few calls.</summary>
+    public Changes TellEach(MemberNotice[] notices)
+    {
+        _notices.Add(grains => grains.TellEach(notices));
+        return this;
+    }
+
     /// <summary>Tells who has the branch's page open.</summary>
     public Changes TellPage(string node, string kind, string id)
     {

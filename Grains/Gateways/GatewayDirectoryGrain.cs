@@ -39,6 +39,16 @@ internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewa
         return Task.CompletedTask;
     }
 
+    public Task TellEach(MemberNotice[] notices)
+    {
+        foreach (var gateway in Up())
+        {
+            gateway.ToldEach(notices).Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
     public Task Revoke(string member, string[] sessions)
     {
         foreach (var gateway in Up())

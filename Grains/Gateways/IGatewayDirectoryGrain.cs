@@ -26,6 +26,10 @@ public interface IGatewayDirectoryGrain : IGrainWithStringKey
     [Alias("tell")]
     Task Tell(string member, MemberPush push);
 
+    /// <summary>The same for many members, with one message a node.</summary>
+    [Alias("tell-each")]
+    Task TellEach(MemberNotice[] notices);
+
     /// <summary>Every node drops the connections of these sign-in sessions (signed out, revoked).</summary>
     [Alias("revoke")]
     Task Revoke(string member, string[] sessions);
@@ -38,6 +42,9 @@ public interface IGatewayObserver : IGrainObserver
     /// <summary>The node tells the member's devices, where it holds any.</summary>
     [Alias("told"), OneWay]
     Task Told(string member, MemberPush push);
+
+    [Alias("told-each"), OneWay]
+    Task ToldEach(MemberNotice[] notices);
 
     /// <summary>The node tells those of its connected members whom the gathering's roster covers.</summary>
     [Alias("news"), OneWay]

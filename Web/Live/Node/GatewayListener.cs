@@ -56,6 +56,9 @@ public sealed class GatewayListener(HubConnections connections, ActorReader acto
     }
 
     /// <inheritdoc />
+    public Task ToldEach(MemberNotice[] notices) => Task.WhenAll(notices.Select(it => Told(it.Member, new MemberPush(it.Notice))));
+
+    /// <inheritdoc />
     public async Task News(GatheringNews news)
     {
         // First, so that a connection made from here on reads anew, and one made before is pushed to below.
