@@ -122,3 +122,14 @@ create unique index case_appeal_decision on case_appeal (member, decision_key);
 
 -- The end that a post had before its holder was dismissed, in case that is annulled.
 alter table office add column term_until bigint;
+
+-- What stood on record about a member's attendance before an accepted 有误 took its place. Rows are never changed.
+create table attendance_struck (
+    correction ctext not null,
+    gathering ctext not null,
+    member ctext not null,
+    entry ctext not null,
+    at bigint not null
+);
+create index attendance_struck_gathering on attendance_struck (gathering, member);
+create index attendance_struck_member on attendance_struck (member);

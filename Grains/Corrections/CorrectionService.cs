@@ -284,7 +284,7 @@ public sealed class CorrectionService(
             if (found.Field == CorrectionField.Attendance)
             {
                 changes.May(new Inbox.Word(found.MemberId, Inbox.Urgency.Soon, now).Line);
-                return asked.Apply ? changes.Then(await marks.Correct(by, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
+                return asked.Apply ? changes.Then(await marks.Correct(by, id, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
             }
 
             if (isFigure)

@@ -90,6 +90,10 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select g.topic, a.inside, a.at from attendance_mark a join gathering g on g.id = a.gathering
             where a.member = @Member order by a.id
             """),
+        new("struckAttendance", "更正前的出席记录", ["attendance_struck"], """
+            select g.topic, s.entry, s.at, c.was, c.wanted, c.decided_at from attendance_struck s join gathering g on g.id = s.gathering join correction c on c.id = s.correction
+            where s.member = @Member order by c.decided_at, s.at, s.entry
+            """),
         new("excuses", "请假", ["excuse"], """
             select g.topic, e.reason, e.at from excuse e join gathering g on g.id = e.gathering where e.member = @Member order by e.at
             """),

@@ -47,8 +47,11 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
             and action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})
         """);
 
-    /// <summary>Rewrites the record that months, 学时 and exports read. Signed minutes keep their own copy until they are amended.</summary>
-    internal async Task<Changes> Correct(Actor by, string gathering, string member, MeetingMark wanted, DateTimeOffset now)
+    /// <summary>
+    /// As in a ledger, the wrong entries are struck out and stay legible, and new ones follow for months, 学时 and exports to read. Signed
+    /// minutes keep their own copy until they are amended.
+    /// </summary>
+    internal async Task<Changes> Correct(Actor by, string correction, string gathering, string member, MeetingMark wanted, DateTimeOffset now)
     {
         var meeting = (await gatherings.One(gathering))!;
         if (await Of(meeting, member) == wanted)
@@ -57,7 +60,7 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
         }
 
         Sql own = $"gathering = {gathering} and member = {member}";
-        var changes = new Changes().May($"delete from attendance_mark where {own}").May($"delete from catch_up where {own}")
+        var changes = Strike($"attendance_mark", $"case when inside = 1 then 'In' else 'Out' end").Then(Strike($"catch_up", $"'CaughtUp'"))
             .Write(await Points(gathering, member, wanted, now));
         return wanted switch
         {
@@ -66,8 +69,12 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
                 insert into excuse (gathering, member, reason, excused_by, at) values ({gathering}, {member}, {Excuse.NoReason}, {by.Member}, {now}) on conflict do nothing
                 """),
             MeetingMark.CaughtUp => changes.Then(CatchUps.Record(meeting.Charter, member, "", now)),
-            _ => changes.May($"delete from excuse where {own}"),
+            _ => changes.Then(Strike($"excuse", $"'Excused'")),
         };
+
+        Changes Strike(Sql table, Sql entry) => new Changes()
+            .May($"insert into attendance_struck (correction, gathering, member, entry, at) select {correction}, gathering, member, {entry}, at from {table} where {own}")
+            .May($"delete from {table} where {own}");
 
         Sql Mark(bool inside, DateTimeOffset? at) => $"insert into attendance_mark (gathering, member, inside, at) values ({gathering}, {member}, {inside}, {at})";
     }

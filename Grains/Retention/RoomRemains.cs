@@ -56,7 +56,7 @@ public sealed class RoomRemains(HubDatabase database, CommandRunner commands, Me
                 update gathering set folded_to = {last}
                 where id = {id} and coalesce(folded_to, '') = {after} and (select coalesce(sum(id), 0) {these}) = {marks.Sum(static it => it.Id)}
                 """)
-            .May($"delete {these}");
+            .May($"delete {these}").May($"delete from attendance_struck where gathering = {id}");
         foreach (var own in marks.GroupBy(static it => it.Member, static it => new AttendanceMark(it.Member, it.Inside, it.At)))
         {
             if (Stay.Of(own, opened, closed) is { FirstIn: not null } stay)

@@ -177,6 +177,22 @@ public sealed partial class MeetingRecordTests
     }
 
     [Fact]
+    public async Task A_mark_is_put_right_by_a_new_entry_and_what_stood_before_stays_in_the_members_data()
+    {
+        var (id, data) = (await Call(), hub.Services.GetRequiredService<Storage.HubDatabase>());
+        await Come(id, Secretary, Other, Member);
+        await Pass(id, TimeSpan.FromMinutes(11));
+        await CloseAndSign(id);
+        var before = await data.Query<long>($"select at from attendance_mark where gathering = {id} and member = {Member.Id} order by at");
+
+        var dispute = $"{(await Do(Member, "/api/me/corrections", new { requestId = Request, field = "attendance", about = id, wanted = "excused" })).Json.GetProperty("id")}";
+        await Do(Secretary, $"/api/corrections/{dispute}/decide", new { requestId = Request, apply = true });
+        Assert.Equal("excused", $"{await Read(Member, $"{id}/mark", "mark")}");
+        Assert.NotEmpty(before);
+        Assert.Equal(before, await data.Query<long>($"select at from attendance_struck where correction = {dispute} and member = {Member.Id} order by at"));
+    }
+
+    [Fact]
     public async Task The_log_of_a_life_meeting_is_for_those_inside_and_is_erased_30_days_after_signing()
     {
         var id = await Call(GatheringType.OrganisationalLife);
