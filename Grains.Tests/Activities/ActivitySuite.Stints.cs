@@ -87,6 +87,19 @@ public abstract partial class ActivitySuite
         Assert.Single((await Get<StintQueries>().Short(_a))[0].People!);
     }
 
+    [Fact]
+    public async Task A_refused_stint_and_a_declined_proposal_wait_again_when_that_is_annulled()
+    {
+        var (_, proposal) = await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _a.Node, Plan()));
+        Assert.Null(await Get<ActivityService>().Cancel(_a, proposal, new ReasonedRequest(NewId, "没有场地")));
+        Assert.Null(await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, new StintFacts(Today, 120, true, "分拣"))));
+        Assert.Null(await Get<Stints>().Decide(_c, (await YearAsync(_member)).Stints[0].Id, new DecideStint(NewId, false, "没见到人")));
+
+        Assert.Equal([Appeals.DecisionKind.Stint, Appeals.DecisionKind.Proposal], await Cases.Annulments.AnnulAllAsync(hub, _member));
+        Assert.Single(await WaitingAsync<StintQueries>(_c));
+        Assert.Null(await Get<HostSearch>().Seek(_a, proposal, new SeekHost(NewId, HostingWay.Own)));
+    }
+
     private Task<Refusal?> QuotaAsync(Actor of, long version, int year, int stints) => Get<Quotas>().Set(_organiser, new SetQuota(NewId, of.Node, version, year, stints, "机关党建要点"));
 
     private async Task<VolunteerYear> YearAsync(Actor of) => (await Get<StintQueries>().Of(of))!;

@@ -72,6 +72,10 @@ public abstract partial class TrainingSuite
         Assert.Equal([TrainingNoticeKind.Placed], await NoticesAsync(movedUp));
         Assert.Equal((12, 1, 0, 1), (after.Participants.Length, await InboxAsync(movedUp), await InboxAsync(next), (await ViewAsync(id, next)).Position));
         Assert.Equal(Rulebook.TrainingNoPlace, await TickAsync(id, next));
+
+        var removed = people[before.Participants[7].Member];
+        Assert.Equal([Appeals.DecisionKind.Enrolment], await Cases.Annulments.AnnulAllAsync(hub, removed));
+        Assert.Equal((1, 2), ((await ViewAsync(id, removed)).Position, (await ViewAsync(id, next)).Position));
     }
 
     [Fact]

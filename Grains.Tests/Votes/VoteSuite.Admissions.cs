@@ -171,6 +171,45 @@ public abstract partial class VoteSuite
     }
 
     [Fact]
+    public async Task An_annulled_vote_against_a_conversion_leads_to_no_extension_and_no_voter_reviews_it()
+    {
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
+        var person = await Probationer(branch, days: 400);
+        await new Storage.Scene(hub.Database).WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(branch.Voters[1].Member, Role.Discipline, _committee.Node.Id)] });
+        await branch.OnPaper(BranchVotes.Conversion, person, 1, 2);
+        var lost = Assert.Single((await Get<Appeals.AppealService>().Choices(await ActorOf(person))).Decisions);
+        Assert.DoesNotContain(lost.Readership!.Officers, static it => it.Role == Role.Discipline);
+
+        Assert.Equal([Appeals.DecisionKind.Vote], await AnnulAll(person));
+        Assert.Equal([BranchVotes.Conversion], await Offered(await Seated(branch)));
+    }
+
+    [Fact]
+    public async Task Annulling_lets_a_refused_resolution_wait_again_and_takes_back_an_extension_and_a_cancellation()
+    {
+        var committee = await Seated(_committee = await VotingMeeting.Found(hub, 3, _committee, NodeKind.Committee));
+        var branch = await Seated(await VotingMeeting.Found(hub, 3, committee));
+        var (refused, extended, ended) = (await Candidate(branch), await Probationer(branch, days: 400), await Probationer(branch, days: 400));
+        await branch.OnPaper(BranchVotes.Admission, refused, 3, 0);
+        await committee.OnPaper(ApprovalVotes.Topic, refused, 1, 2);
+        Assert.Equal([Appeals.DecisionKind.Approval], await AnnulAll(refused));
+        Assert.Equal([ApprovalVotes.Topic], await Offered(committee));
+
+        foreach (var (person, topics) in new (string, string[])[] { (extended, [BranchVotes.Extension]), (ended, [BranchVotes.Extension, BranchVotes.Cancellation]) })
+        {
+            var before = await FileOf(person);
+            foreach (var topic in topics.Prepend(BranchVotes.Conversion))
+            {
+                await branch.OnPaper(topic, person, topic == topics[^1] ? 3 : 0, topic == topics[^1] ? 0 : 3);
+            }
+
+            await committee.OnPaper(ApprovalVotes.Topic, person, 3, 0);
+            Assert.Equal([Appeals.DecisionKind.Vote, Appeals.DecisionKind.Development], await AnnulAll(person));
+            Assert.Equal(before with { Version = before.Version + 2 }, await FileOf(person));
+        }
+    }
+
+    [Fact]
     public async Task No_click_admits_and_history_from_paper_needs_the_approving_committee_and_passing_counts()
     {
         var nearer = await VotingMeeting.Found(hub, 3, _committee, NodeKind.Committee);
@@ -241,6 +280,10 @@ public abstract partial class VoteSuite
 
     private Task<Refusal?> FromPaper(string person, DateOnly day, int ayes = 31) => Get<DevelopmentService>().Take(
         _committee.Chair, person, new TakeStep(People.Request(), DevelopmentStep.Admitted, day, "入党志愿书", Paper: new PaperHistory(new(60, 31, ayes), new(7, 5, 4), day)));
+
+    private async Task<Actor> ActorOf(string person) => (await Get<IOrganisationStore>().Actor(person, default))!;
+
+    private async Task<Appeals.DecisionKind[]> AnnulAll(string person) => await Cases.Annulments.AnnulAllAsync(hub, await ActorOf(person));
 
     private async Task<DevelopmentFile> FileOf(string person) =>
         await Get<DevelopmentService>().File(person, (await Get<IOrganisationStore>().Standing(person, default))!.Category);

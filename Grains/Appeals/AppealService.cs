@@ -134,7 +134,8 @@ public sealed class AppealService(
         var explainer = string.IsNullOrEmpty(decision.Decider) || decision.Decider == by.Member ? committee.Find(static it => it.IsHeld).Member : decision.Decider;
 
         // Who sits on the body and also above it does not review their own body. At the root there is nobody but its own officers.
-        var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member)).Append(explainer).OfType<string>().Distinct();
+        var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member)).Append(explainer).OfType<string>()
+            .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member))).Where(it => it != by.Member);
         var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
         var subject = asked.Subject ?? (decision.Id.Length > 0 ? body.Name : "");
         return (body, explainer, new NewCase(CaseKind.Appeal, body.Parent ?? body.Id, limit, subject, asked.Text ?? "", [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)])

@@ -16,7 +16,7 @@ public enum DecisionKind
     Other,
 
     // Made in the hub
-    Dismissal, Grade, Certificate, Transfer, Card, Dues, Correction, Lesson,
+    Dismissal, Grade, Certificate, Transfer, Card, Dues, Correction, Lesson, Vote, Approval, Development, Enrolment, Stint, Proposal,
 }
 
 /// <summary>A decision about a member.</summary>
@@ -31,6 +31,10 @@ public sealed record Decision(
 {
     /// <summary>The same thing decided again is another decision.</summary>
     public string Key => $"{Kind}.{Id}.{At.Ms()}";
+
+    /// <summary>Others who took part in it, such as the people at a meeting. None of them reviews it.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> TookPart { get; init; } = [];
 
     /// <summary>For features that keep the decider in the audit alone: who last did this, with this subject and detail.</summary>
     public static Sql LastActor(string action, Sql subject, Sql detail) =>

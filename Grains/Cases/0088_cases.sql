@@ -133,3 +133,11 @@ create table attendance_struck (
 );
 create index attendance_struck_gathering on attendance_struck (gathering, member);
 create index attendance_struck_member on attendance_struck (member);
+
+-- A vote against a person that was annulled on appeal. It stays in the minutes, and nothing follows from it any more.
+create table annulled_vote (
+    subject ctext not null,
+    gathering ctext not null,
+    vote ctext not null,
+    primary key (subject, gathering, vote)
+);

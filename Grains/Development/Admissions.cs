@@ -31,6 +31,10 @@ public sealed class Admissions(HubDatabase database, MeetingPolicies policies, H
     public Task<IReadOnlyList<Admission>> Decided(string member, DateTimeOffset since) =>
         database.Query<Admission>($"{Select(calendar.DateOf(since))} where a.member = {member} and a.decided_at > {since}");
 
+    /// <summary>Who was at the meetings of the branch and of the committee, for the resolution that was decided at this moment.</summary>
+    internal Task<IReadOnlyList<string>> Deciders(string member, DateTimeOffset at) => database.Query<string>(
+        $"select distinct k.member from admission a join attendance_mark k on k.gathering in (a.gathering, a.decided_in) where a.member = {member} and a.decided_at = {at}");
+
     /// <summary>What waits for approval in a subtree, oldest first.</summary>
     public async Task<Admission[]> Waiting(string path, DateOnly day) =>
     [

@@ -55,18 +55,19 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
                 .Then(await MoveUp(row.Id, now));
     }
 
-    private async Task<Changes> MoveUp(string id, DateTimeOffset now)
+    // Everyone on the list has either a place or a new position.
+    private async Task<Changes> MoveUp(string id, DateTimeOffset now) => Fill(id, now).Then(await notices.Refresh(id, Waiting(id))).Then(await notices.RefreshDesk(id));
+
+    /// <summary>Gives the free places to the first on the waiting list.</summary>
+    internal static Changes Fill(string id, DateTimeOffset now)
     {
-        Sql waiting = $"select member from training_enrolment where class = {id} and placed = 0";
-        Sql next = $"{waiting} order by nth limit {FreePlaces(id)}";
-        return TrainingNotices.Store(TrainingNoticeKind.Placed, id, next, now)
-            .May($"update training_enrolment set placed = 1 where class = {id} and member in ({next})")
-            // Everyone on the list has either a place or a new position.
-            .Then(await notices.Refresh(id, waiting))
-            .Then(await notices.RefreshDesk(id));
+        Sql next = $"{Waiting(id)} order by nth limit {FreePlaces(id)}";
+        return TrainingNotices.Store(TrainingNoticeKind.Placed, id, next, now).May($"update training_enrolment set placed = 1 where class = {id} and member in ({next})");
     }
+
+    private static Sql Waiting(string id) => $"select member from training_enrolment where class = {id} and placed = 0";
 
     private static Sql TakenPlaces(string id) => $"select count(*) from training_enrolment where class = {id} and placed = 1";
 
-    private static Sql FreePlaces(string id) => $"(select places - ({TakenPlaces(id)}) from training_class where id = {id})";
+    internal static Sql FreePlaces(string id) => $"(select places - ({TakenPlaces(id)}) from training_class where id = {id})";
 }

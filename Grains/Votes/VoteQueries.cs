@@ -5,13 +5,16 @@ namespace Grains.Votes;
 /// <summary>Reads votes outside their room. It returns results, never ballots; callers check who may read them.</summary>
 public sealed class VoteQueries(HubDatabase database) : IFeature
 {
+    /// <summary>The vote <c>v</c> was not annulled on appeal.</summary>
+    internal static Sql Stands => $"not exists (select 1 from annulled_vote a where a.subject = v.subject and a.gathering = v.gathering and a.vote = v.id)";
+
     /// <summary>The votes of a meeting, oldest first, including void ones and the open one.</summary>
     public Task<VoteRecord[]> Of(string gathering, CancellationToken cancellation = default) =>
         Parse(database.Query<string>($"select body from vote where gathering = {gathering} order by seq", cancellation));
 
-    /// <summary>The votes on one subject in any meeting, oldest first.</summary>
+    /// <summary>The votes on one subject in any meeting, oldest first, without those that were annulled on appeal.</summary>
     public Task<VoteRecord[]> About(string subject, CancellationToken cancellation = default) =>
-        Parse(database.Query<string>($"select body from vote where subject = {subject} order by opened_at, seq", cancellation));
+        Parse(database.Query<string>($"select body from vote v where subject = {subject} and {Stands} order by opened_at, seq", cancellation));
 
     /// <summary>Whether a meeting that ended after this time, other than the one named, has voted on the subject.</summary>
     public async Task<bool> VotedSince(string subject, DateTimeOffset at, string except) => await database.First<long>($"""

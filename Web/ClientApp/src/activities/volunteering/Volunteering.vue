@@ -12,6 +12,7 @@ import { toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import Picker, { type Choice } from '../Picker.vue'
 import Tabs from '../Tabs.vue'
 import { hoursOf } from './hours'
@@ -87,6 +88,7 @@ const withdraw = (id: string) =>
           >
             {{ t('volunteering.withdraw') }}
           </button>
+          <AppealLink v-if="it.state === 'refused'" />
         </StintLine>
       </ul>
       <StateBlock v-else class="card" :text="t('volunteering.none')" />

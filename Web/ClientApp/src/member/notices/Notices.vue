@@ -7,6 +7,7 @@ import { useWords } from '@/shared/i18n'
 import { talkPath } from '@/shared/live/ids'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLiveRead } from '@/shared/live/useNotice'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import { useSaved } from '@/member/now/saved'
 
 /** What happened while the member was away: terms that ended, hidden messages, a new sign-in code, answers and mentions. */
@@ -122,6 +123,9 @@ useEvent('news', ({ gathering }) => {
 })
 onUnmounted(() => clearTimeout(spread))
 
+const isRefusal = (it: NoticeLine) =>
+  it.training === 'removed' || it.activity === 'stintRefused' || it.activity === 'declined'
+
 function lineOf(it: NoticeLine): string {
   if (it.kind === 'hidden')
     return t(`notices.message.${it.verdict ?? 'hidden'}`, { title: it.title, why: it.why })
@@ -151,6 +155,7 @@ useSaved('notices', () => all.value.map((it) => ({ what: lineOf(it), line: dayCl
       <li v-for="it in all" :key="`${it.kind}-${it.id}`" :data-testid="`notice-${it.kind}`">
         <RouterLink v-if="links[it.kind]" class="link" :to="links[it.kind]!(it)">{{ lineOf(it) }}</RouterLink>
         <p v-else>{{ lineOf(it) }}</p>
+        <p v-if="isRefusal(it)"><AppealLink /></p>
         <p class="small quiet">
           <span v-if="it.new" class="tag ink" data-testid="notice-new">{{ t('notices.new') }}</span>
           {{ [it.nodeName, dayClock(it.at)].filter(Boolean).join(' · ') }}

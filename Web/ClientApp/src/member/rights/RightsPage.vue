@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onMounted, ref, shallowRef } from 'vue'
+import { computed, onMounted, ref, shallowRef } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import { readOwnDevelopment, readRights, type DevelopmentFile, type OwnRights } from './api'
 import type { Refusal } from '@/shared/api/wire'
@@ -7,6 +7,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import FileSteps from '@/member/development/FileSteps.vue'
 import Rights from '@/member/me/Rights.vue'
 
@@ -26,6 +27,11 @@ async function load() {
 }
 onMounted(load)
 useNotice(['me'], load)
+const isSetBack = computed(
+  () =>
+    ['steppedBack', 'extended', 'ended'].includes(file.value?.steps.at(-1)?.step ?? '') ||
+    file.value?.resolutions.some((it) => it.state === 'rejected'),
+)
 </script>
 
 <template>
@@ -62,6 +68,7 @@ useNotice(['me'], load)
       <section v-if="file && file.steps.length" class="card stack">
         <h2>{{ t('rights.ownWay') }}</h2>
         <FileSteps :file="file" />
+        <AppealLink v-if="isSetBack" />
       </section>
       <RouterLink class="button" to="/me/privacy" data-testid="rights-privacy">{{
         t('rights.privacy.title')

@@ -34,8 +34,21 @@ const words: typeof zh = {
     dues: '{what} refused',
     correction: 'Correction of the {what} refused',
     lesson: 'Lesson “{what}” not released',
+    vote: '{what} not passed by the branch',
+    approval: '{what} not approved by the committee',
+    development: '{what}',
+    enrolment: 'Removed from the class “{what}”',
+    stint: 'Stint “{what}” not confirmed',
+    proposal: 'Proposal “{what}” declined',
   },
   what: {
+    vote: { admission: 'Admission', conversion: 'Full membership' },
+    approval: { admitted: 'Admission', converted: 'Full membership' },
+    development: {
+      steppedBack: 'Put back to the previous stage',
+      extended: 'Probation extended',
+      ended: 'Candidacy or probation ended',
+    },
     grade: { qualified: 'qualified', basicallyQualified: 'basically qualified', unqualified: 'unqualified' },
     dues: {
       relief: 'Relief from dues',
@@ -63,7 +76,7 @@ const words: typeof zh = {
   do: { suspend: 'Suspend', extend: 'Extend' },
   hints: {
     suspend:
-      'Until you answer, the decision does not apply: a post or a certificate is given back, and a grade is left out. It applies again unless you annul it.',
+      'Until you answer, the decision does not apply: a post, a certificate or an enrolment is given back, and a grade is left out. It applies again unless you annul it.',
     extend: 'This adds 30 calendar days, and can be done once.',
   },
   why: 'Reason',

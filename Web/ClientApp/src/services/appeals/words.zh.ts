@@ -30,8 +30,21 @@ export default {
     dues: '不同意{what}',
     correction: '不同意更正{what}',
     lesson: '不发布微党课「{what}」',
+    vote: '支部大会未通过{what}',
+    approval: '党委未批准{what}',
+    development: '{what}',
+    enrolment: '取消「{what}」的报名',
+    stint: '不确认志愿服务「{what}」',
+    proposal: '不采纳活动提议「{what}」',
   },
   what: {
+    vote: { admission: '接收为预备党员', conversion: '转正' },
+    approval: { admitted: '接收为预备党员', converted: '转正' },
+    development: {
+      steppedBack: '退回上一发展阶段',
+      extended: '延长预备期',
+      ended: '终止发展或取消预备党员资格',
+    },
     grade: { qualified: '合格', basicallyQualified: '基本合格', unqualified: '不合格' },
     dues: { relief: '减免党费', quarterly: '按季交纳党费', late: '补交党费', abroad: '出国期间暂停交纳党费' },
     correction: {
@@ -50,7 +63,7 @@ export default {
   do: { suspend: '暂停执行', extend: '延期' },
   hints: {
     suspend:
-      '在答复之前，原决定不执行：被免的职务、被撤销的证书暂时恢复，评议等次暂不记入。答复不是「撤销」的，原决定恢复执行。',
+      '在答复之前，原决定不执行：被免的职务、被撤销的证书和培训报名暂时恢复，评议等次暂不记入。答复不是「撤销」的，原决定恢复执行。',
     extend: '延长 30 天，只能延一次。',
   },
   why: '理由',
