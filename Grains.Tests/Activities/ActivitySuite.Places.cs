@@ -1,6 +1,8 @@
 using Grains.Activities;
 using Grains.Commands;
 using Grains.Gatherings;
+using Grains.Organisation;
+using Grains.Organisation.Tree;
 using Grains.Rules;
 using Storage;
 
@@ -8,6 +10,21 @@ namespace Grains.Tests.Activities;
 
 public abstract partial class ActivitySuite
 {
+    [Fact]
+    public async Task Who_has_signed_up_learns_that_a_dissolved_unit_takes_its_activity_with_it_or_hosts_it_no_more()
+    {
+        var unit = await _scene.NodeAsync(_committee, "临时支部");
+        await _scene.WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(_a.Member, Role.Secretary, unit.Id)] });
+        var host = (await Get<IOrganisationStore>().Actor(_a.Member, default))!;
+        var (own, hosted) = ((await Get<ActivityService>().Propose(host, new ProposeActivity(NewId, unit.Id, Plan()))).Result, await SeekAsync(HostingWay.Claim));
+        Assert.Null(await Get<HostSearch>().Seek(host, own, new SeekHost(NewId, HostingWay.Own)) ?? await Get<HostSearch>().Accept(host, hosted, new UnitRequest(NewId, unit.Id)));
+        Assert.Null(await JoinAsync(_organiser, own) ?? await JoinAsync(_member, hosted));
+
+        Assert.Null((await Get<TreeService>().Dissolve(_organiser, unit.Id, new(NewId, null))).Refusal);
+        Assert.Contains(await NoticesAsync(_organiser), it => (it.News, it.Subject) == (ActivityNews.Dissolved, own));
+        Assert.Contains(await NoticesAsync(_member), it => (it.News, it.Subject) == (ActivityNews.HostDissolved, hosted));
+    }
+
     [Fact]
     public async Task Of_50_who_sign_up_at_once_one_gets_the_place_and_the_waiting_list_moves_up_by_itself()
     {

@@ -12,6 +12,8 @@ public enum ActivityNews
     Asked, HostLeft, Juror, Awarded, AwardedOtherwise,
     ProgressAsked, ProjectFreed, ProjectReturned, ProjectWithdrawn,
     StintConfirmed, StintRefused,
+    /// <summary>The unit that an activity or a project is for was dissolved, or the one that had taken it on.</summary>
+    Dissolved, HostDissolved,
 }
 
 /// <summary>A notice about the activity, project or stint <paramref name="Subject"/>.</summary>

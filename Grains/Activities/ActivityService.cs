@@ -77,8 +77,7 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
         }
 
         var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
-        Sql units = $"select node from activity_host where activity = {id} and state <> {HostState.Declined} union select node from activity_bid where activity = {id}";
-        Sql involved = $"select id from member where id <> {by.Member} and id in (select proposer from activity where id = {id} union {ActivityStore.SignedUp(id)} union {Hosts.Officers(units)})";
+        Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
         return !row.Runs(now) ? Rulebook.ActivityOver
             : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
             : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled).Must($"update activity set reason = {reason} where id = {id}")
@@ -101,6 +100,23 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
         .May($"update activity_mark set node = {into} where node = {node}")
         .May($"update activity_bid set node = {into} where node = {node}");
 
+    async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
+    {
+        var changes = new Changes();
+        Sql running = $"""
+            a.ends_at > {change.At} and a.state not in ('Declined', 'Cancelled') and (a.node = {node}
+                or (a.state in ('Seeking', 'Open') and a.id in (select activity from activity_host where node = {node} and state <> {HostState.Declined})))
+            """;
+        foreach (var row in await store.Read(running))
+        {
+            Sql organisers = $"{row.Node}";
+            changes.TellOpenPages(ActivityNotices.Activity, row.Id).TellDesk(row.Node).Then(await notices.Send(
+                row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved, row, $"{Involved(row.Id)} union {Hosts.Officers(organisers)}", change.At));
+        }
+
+        return changes;
+    }
+
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes
         .May($"""
             update activity set state = {ActivityState.Proposed}, way = null, version = version + 1
@@ -112,6 +128,11 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
     /// <summary>Organisers and hosts change an activity, and so does its proposer until it is taken up.</summary>
     internal async Task<bool> Manages(Actor by, ActivityRow row) =>
         row.IsOrganiser(by) || (row is { State: ActivityState.Proposed, Version: var version } && version == row.Revision && row.Proposer == by.Member) || await store.HostedBy(by, row) is not null;
+
+    /// <summary>The proposer, who has signed up, and the officers of hosts and bidders.</summary>
+    private static Sql Involved(string id) => $"select proposer from activity where id = {id} union {ActivityStore.SignedUp(id)} union {Hosts.Officers(Units(id))}";
+
+    private static Sql Units(string id) => $"select node from activity_host where activity = {id} and state <> {HostState.Declined} union select node from activity_bid where activity = {id}";
 
     private async Task<ActivityRow?> Managed(Actor by, string id) => await store.Visible(by, id) is { } row && await Manages(by, row) ? row : null;
 

@@ -19,7 +19,8 @@ public sealed record DecideProject(string? RequestId, bool Free, string? Reason)
 public sealed record JoinProject(string? RequestId, bool Joins);
 
 /// <summary>Projects that units claim. The first claim that is committed wins.</summary>
-public sealed class ProjectService(CommandRunner commands, HubDatabase database, ProjectQueries projects, ProjectClock due, Hosts hosts, HubCalendar calendar) : IFeature, INodeEnds
+public sealed class ProjectService(CommandRunner commands, HubDatabase database, ProjectQueries projects, ProjectClock due, Hosts hosts, ActivityNotices notices, HubCalendar calendar)
+    : IFeature, INodeEnds
 {
     private const int OpenMost = 3;
     private const int YearsMost = 5;
@@ -117,6 +118,20 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
         .May($"update project set node = {into}, version = version + 1 where node = {node}").May($"update project set unit = {into}, version = version + 1 where unit = {node}");
+
+    async Task<Changes> INodeEnds.Farewells(string node, TreeEvent change)
+    {
+        var changes = new Changes();
+        foreach (var row in await projects.Read($"(p.unit = {node} or p.node = {node}) and p.state not in ('Done', 'Withdrawn')"))
+        {
+            Sql units = $"{row.Node}, {row.Unit ?? ""}";
+            Sql people = $"select member from project_place where project = {row.Id} union {Hosts.Officers(units)}";
+            var notice = new ActivityNotice(row.Node == node ? ActivityNews.Dissolved : ActivityNews.HostDissolved, row.Id, row.Title, "", change.At);
+            changes.TellOpenPages(ActivityNotices.Project, row.Id).Then(await notices.Send(notice, people));
+        }
+
+        return changes;
+    }
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"""
         update project set state = case when node = {node} then 'Withdrawn' else 'Free' end, unit = null, step = null, due_at = null, version = version + 1

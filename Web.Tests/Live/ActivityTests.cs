@@ -1,4 +1,8 @@
+using System.Diagnostics;
 using System.Net;
+using Grains.Commands;
+using Grains.Projects;
+using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 
@@ -30,5 +34,26 @@ public sealed class ActivityTests(HubServer hub)
 
         Assert.Equal(person.Name, Assert.Single((await host.GetAsync($"/api/activities/{id}/roster")).Json.GetProperty("people").EnumerateArray()).GetProperty("name").GetString());
         Assert.Contains("activity.look", (await member.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_claim_reaches_everybody_who_has_the_page_open_within_a_second()
+    {
+        using var unit = await hub.CallAsync(Tenant.OfficerElsewhere);
+        using var onlooker = await hub.CallAsync(Tenant.Officer);
+        using var page = await HubSocket.OpenAsync(hub.Origin, onlooker.Token, hub.Origin);
+        Assert.Equal("ok", HubSocket.OutcomeOf(await page.InvokeAsync("WatchPages", "true")));
+        var (id, now, commands) = (Moves.NewId("pj-"), hub.Clock.GetUtcNow(), hub.Services.GetRequiredService<CommandRunner>());
+        Assert.Null(await commands.Run(ProjectService.Insert(id, Tenant.Root, new ProjectPlan("驿站", "共建", "", "", 0, []), now)));
+
+        (await unit.PostAsync($"/api/projects/{id}/claim", $$"""{"requestId":"{{Moves.Request()}}","unit":"{{Tenant.Elsewhere}}"}""")).Expect(HttpStatusCode.NoContent);
+        var answered = Stopwatch.GetTimestamp();
+        while ((await page.HearAsync("notice")).GetProperty("id").GetString() != id)
+        {
+            // Notices of other tests' pages.
+        }
+
+        Assert.InRange(Stopwatch.GetElapsedTime(answered), TimeSpan.Zero, TimeSpan.FromSeconds(1));
+        Assert.Equal("running", (await onlooker.GetAsync($"/api/projects/{id}")).Json.GetProperty("brief").GetProperty("state").GetString());
     }
 }

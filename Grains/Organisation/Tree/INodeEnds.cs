@@ -21,6 +21,9 @@ public interface INodeEnds
     {
     }
 
+    /// <summary>The node ends without a successor: notices for those who lose something by it. They come before <see cref="Ends"/>.</summary>
+    Task<Changes> Farewells(string node, TreeEvent change) => Task.FromResult(new Changes());
+
     /// <summary>Whether something still depends on the node, so that it cannot be dissolved without naming a successor.</summary>
     Task<bool> Needs(string node) => Task.FromResult(false);
 }

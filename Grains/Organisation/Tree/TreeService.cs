@@ -121,7 +121,7 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
             : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
             : node.Parent is null ? Rulebook.TreeRoot
             : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id) ? Rulebook.TreeNotEmpty
-            : End(Touch(id, node.Parent), id, "dissolved", "", change).Answer(OrganisationAnswer.Text(id, 1)));
+            : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change).Answer(OrganisationAnswer.Text(id, 1)));
 
     public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector asked) =>
         Run(by, asked.RequestId, TreeActions.Sector, $"sector {id} {asked.Sector}", async change =>
@@ -239,6 +239,9 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
 
         return changes;
     }
+
+    private async Task<Changes> Farewells(Changes changes, string id, TreeEvent change) =>
+        (await Task.WhenAll(features.Select(feature => feature.Farewells(id, change)))).Aggregate(changes, static (all, own) => all.Then(own));
 
     /// <summary>Ends a node on whose roster nobody stands any more, with what memberships are left.</summary>
     private Changes End(Changes changes, string id, string cause, string into, TreeEvent change)

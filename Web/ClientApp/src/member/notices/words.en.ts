@@ -20,6 +20,8 @@ const words: typeof zh = {
     projectFreed: '“{title}” is free again for lack of progress',
     projectReturned: '“{title}” was returned: {why}',
     projectWithdrawn: '“{title}” was withdrawn: {why}',
+    dissolved: '“{title}” is cancelled, because the unit that it was for has been dissolved',
+    hostDissolved: '“{title}” needs a new host, because its host has been dissolved',
     stintConfirmed: 'Your stint “{title}” is confirmed, and its certificate is ready',
     stintRefused: 'Your stint “{title}” was not confirmed: {why}',
   },

@@ -18,6 +18,8 @@ export default {
     projectFreed: '项目“{title}”因没有进展已重新开放',
     projectReturned: '项目“{title}”被退回：{why}',
     projectWithdrawn: '项目“{title}”已撤下：{why}',
+    dissolved: '“{title}”因发起单位撤销而取消',
+    hostDissolved: '“{title}”的承办单位已撤销，需要另找承办单位',
     stintConfirmed: '你的志愿服务“{title}”已确认，可以查看证明',
     stintRefused: '你的志愿服务“{title}”未获确认：{why}',
   },
