@@ -1,8 +1,8 @@
 -- Without row ids, rows stand in the order of their random keys instead of the order in which they came.
 
--- waiting: something in it is for the next full hour. arrived: its desk can see it.
+-- waiting: something in it is for the next full hour. arrived: its desk can see it. The statistic needs the quarter; the day is in the seal.
 create table disclosure (
-    id ctext not null primary key, desk ctext not null, day ctext not null, arrived bigint not null, waiting bigint not null, unread bigint not null,
+    id ctext not null primary key, desk ctext not null, quarter ctext not null, arrived bigint not null, waiting bigint not null, unread bigint not null,
     due ctext, destroy_on ctext, receipt_seal bytea not null, file bytea not null
 ) without rowid;
 

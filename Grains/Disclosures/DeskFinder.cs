@@ -35,8 +35,8 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     {
         var words = (typed ?? "").Split([' ', '/', '　'], StringSplitOptions.RemoveEmptyEntries).TakeLast(2).ToArray();
         return words.Sum(static it => it.Length) is < 2 or > DisclosureRules.LineMost ? [] : await database.Query<NamedUnit>($"""
-            {Units} and lower(n.name) like {Like.Holding(words[^1])} escape '\'
-                and lower(coalesce(p.name, '') || n.name) like {Like.Holding(words[0])} escape '\'
+            {Units} and lower(n.name) like {Like.Holding(words[^1])} escape '!'
+                and lower(coalesce(p.name, '') || n.name) like {Like.Holding(words[0])} escape '!'
             order by length(n.name), n.name, n.id limit {UnitsShown}
             """);
     }

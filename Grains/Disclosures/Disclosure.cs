@@ -40,6 +40,7 @@ internal sealed record Accused(string? Unit, string UnitName, string[] Names);
 internal sealed class Dossier
 {
     public required Accused Accused { get; init; }
+    public required DateOnly Day { get; init; }
     public required string Reporter { get; init; }
     public required string Contact { get; init; }
     public required DateOnly PassOnBy { get; init; }
@@ -65,7 +66,6 @@ internal sealed class Disclosure
     public required byte[] Key { get; init; }
     public required byte[] ReceiptSeal { get; init; }
     public required Dossier File { get; init; }
-    public required DateOnly Day { get; init; }
     public required string Desk { get; set; }
     public bool Arrived { get; set; }
     public bool Waiting { get; set; }
@@ -76,6 +76,8 @@ internal sealed class Disclosure
 
     /// <summary>What readers call it. It is random, so it tells neither the order nor the number of reports.</summary>
     public string Label => Id[..6].ToUpperInvariant();
+
+    public DateOnly Day => File.Day;
 
     public bool IsOver => File.State > DisclosureState.Accepted;
 

@@ -59,13 +59,13 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
             var key = Seals.NewKey();
             var file = new Dossier
             {
-                Accused = accused, Reporter = reporter, Contact = contact, Texts = [new(null, text, day, Waiting: true, null)],
+                Accused = accused, Day = day, Reporter = reporter, Contact = contact, Texts = [new(null, text, day, Waiting: true, null)],
                 PassOnBy = DisclosureRules.LastDay(days, day, DisclosureRules.PassOnDays), DecideBy = DisclosureRules.LastDay(days, day, DisclosureRules.DecideDays),
             };
             // Somebody has to look at it in time to pass it on.
             var it = new Disclosure
             {
-                Id = DisclosureStore.IdOf(receipt), Key = key, ReceiptSeal = DisclosureStore.SealFor(receipt, key), File = file, Day = day, Desk = seating.Desk, Due = file.PassOnBy,
+                Id = DisclosureStore.IdOf(receipt), Key = key, ReceiptSeal = DisclosureStore.SealFor(receipt, key), File = file, Desk = seating.Desk, Due = file.PassOnBy,
             };
             Custody.Give(it, seating);
             await rounds.Queue(transaction, it);

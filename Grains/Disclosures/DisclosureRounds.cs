@@ -1,5 +1,8 @@
 using System.Data.Common;
 using Grains.Clock;
+using Grains.Desks;
+using Grains.Gateways;
+using Grains.Rules;
 using Grains.Time;
 using Storage;
 
@@ -18,6 +21,7 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
 {
     private const int QuartersShown = 8;
     private long _minute;
+    private DateTimeOffset _told;
     private Task _running = Task.CompletedTask;
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
@@ -26,7 +30,7 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
         if (_running.IsCompleted && minute != _minute)
         {
             _minute = minute;
-            _running = Task.Run(Tick, CancellationToken.None);
+            _running = Task.Run(() => TickAndTell(grains), CancellationToken.None);
         }
 
         return Task.CompletedTask;
@@ -41,7 +45,7 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
         {
             quarter = quarter.Previous;
             var count = await database.First<long>($"""
-                select (select count(*) from disclosure where day >= {quarter.First} and day <= {quarter.Last})
+                select (select count(*) from disclosure where quarter = {quarter.Id})
                     + coalesce((select destroyed from disclosure_quarter where quarter = {quarter.Id}), 0)
                 """);
             counts[i] = new QuarterCount(quarter.Id, count < DisclosureRules.CountedFrom ? null : count);
@@ -59,6 +63,20 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
             await store.Shuffle(transaction, all: false);
             return await transaction.Execute($"delete from disclosure_session where until <= {clock.Now()}");
         });
+    }
+
+    /// <summary>After each round every reader's open pages look again, whether or not anything came: calls of grains are counted.</summary>
+    private async Task TickAndTell(IGrainFactory grains)
+    {
+        await Tick();
+        if (await Next() is var next && next != _told)
+        {
+            var readers = await database.Query<(string Member, string Node)>($"""
+                select o.member, o.node from disclosure_reader r join office o on o.member = r.member where o.role = {Role.Discipline} and {DeskFinder.Runs(clock.Now())}
+                """);
+            grains.TellEach(readers.Select(static it => new MemberNotice(it.Member, new Notice(DeskGrain.Notice, it.Node))));
+            _told = next;
+        }
     }
 
     /// <summary>Holds the round that is due, so that nobody depends on how soon the clock comes by.</summary>
@@ -103,7 +121,7 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
     {
         var today = calendar.DateOf(now);
         Sql expired = $"select id from disclosure where destroy_on <= {today}";
-        foreach (var quarter in (await database.Query<DateOnly>($"select day from disclosure where destroy_on <= {today}")).CountBy(static day => Period.Of(Cycle.Quarter, day).Id))
+        foreach (var quarter in (await database.Query<string>($"select quarter from disclosure where destroy_on <= {today}")).CountBy(static it => it))
         {
             await transaction.Execute($"""
                 insert into disclosure_quarter (quarter, destroyed) values ({quarter.Key}, {quarter.Value})

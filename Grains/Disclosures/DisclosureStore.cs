@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Time;
 using Storage;
 
 namespace Grains.Disclosures;
@@ -77,8 +78,8 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
         await transaction.Execute($"delete from disclosure where id = {it.Id}");
         await transaction.Execute($"delete from disclosure_key where disclosure = {it.Id}");
         await transaction.Execute($"""
-            insert into disclosure (id, desk, day, arrived, waiting, unread, due, destroy_on, receipt_seal, file)
-            values ({it.Id}, {it.Desk}, {it.Day}, {it.Arrived}, {it.Waiting}, {it.Unread}, {it.Due}, {it.DestroyOn}, {it.ReceiptSeal}, {file})
+            insert into disclosure (id, desk, quarter, arrived, waiting, unread, due, destroy_on, receipt_seal, file)
+            values ({it.Id}, {it.Desk}, {Period.Of(Cycle.Quarter, it.Day).Id}, {it.Arrived}, {it.Waiting}, {it.Unread}, {it.Due}, {it.DestroyOn}, {it.ReceiptSeal}, {file})
             """);
         foreach (var holder in it.Holders)
         {
@@ -140,7 +141,7 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
     private async Task<Disclosure?> Load(string id, Func<Row, byte[]?> keyOf)
     {
-        if (await database.First<Row>($"select id, desk, day, arrived, waiting, unread, due, destroy_on, receipt_seal, file from disclosure where id = {id}") is not { } row
+        if (await database.First<Row>($"select id, desk, arrived, waiting, unread, due, destroy_on, receipt_seal, file from disclosure where id = {id}") is not { } row
             || keyOf(row) is not { } key)
         {
             return null;
@@ -156,14 +157,14 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
 
         return new Disclosure
         {
-            Id = id, Key = key, ReceiptSeal = row.ReceiptSeal, File = file, Day = row.Day, Desk = row.Desk, Arrived = row.Arrived, Waiting = row.Waiting,
+            Id = id, Key = key, ReceiptSeal = row.ReceiptSeal, File = file, Desk = row.Desk, Arrived = row.Arrived, Waiting = row.Waiting,
             Unread = row.Unread, Due = row.Due, DestroyOn = row.DestroyOn,
             Holders = [.. await database.Query<Holder>($"select member, node, home, wrapped from disclosure_key where disclosure = {id}")],
         };
     }
 
     [method: ExplicitConstructor]
-    private sealed record Row(string Id, string Desk, DateOnly Day, bool Arrived, bool Waiting, bool Unread, DateOnly? Due, DateOnly? DestroyOn, byte[] ReceiptSeal, byte[] File);
+    private sealed record Row(string Id, string Desk, bool Arrived, bool Waiting, bool Unread, DateOnly? Due, DateOnly? DestroyOn, byte[] ReceiptSeal, byte[] File);
 
     [method: ExplicitConstructor]
     private sealed record PictureRow(byte[] Seal);

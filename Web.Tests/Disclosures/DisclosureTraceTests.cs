@@ -63,6 +63,8 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
         Assert.All(
             ["127.0.0.1", Tenant.Member.Id, Tenant.Officer.Id, Tenant.Officer.Name, Tenant.Branch, $"{at.ToUnixTimeSeconds() / 100}"],
             it => Assert.DoesNotContain(it, own, StringComparison.Ordinal));
+        Assert.DoesNotContain($"{new Grains.Time.HubCalendar().DateOf(at.AddHours(1)):yyyy-MM-dd}", after["disclosure"].Split('\n').Except(before["disclosure"].Split('\n')).Single(
+            it => it.StartsWith(Grains.Disclosures.DisclosureStore.IdOf(_code.Replace("-", "", StringComparison.Ordinal)), StringComparison.Ordinal)), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -147,6 +149,23 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
         (await AskAsync(barredToken, "list", new { }, barred)).Expect(HttpStatusCode.Forbidden, "disclosure.locked");
         barredToken = await UnlockAsync(barred);
         Assert.Equal((await AskAsync(barredToken, "open", new { id = "none" }, barred)).Text, (await AskAsync(barredToken, "open", new { id }, barred)).Expect(HttpStatusCode.NotFound).Text);
+    }
+
+    [Fact]
+    public async Task The_reader_is_told_at_the_full_hour_by_a_notice_that_is_stored_nowhere_and_goes_when_the_report_is_opened()
+    {
+        using var page = await HubSocket.OpenAsync(hub.Origin, _reader.Token, hub.Origin);
+        await ReportAsync();
+        Assert.DoesNotContain("sealed", (await _reader.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
+
+        hub.Clock.Advance(TimeSpan.FromHours(1));
+        await hub.Services.GetRequiredService<Grains.Disclosures.DisclosureRounds>().Wake(hub.Services.GetRequiredService<IGrainFactory>(), hub.Clock.GetUtcNow(), default);
+        Assert.Equal("desk", (await page.HearAsync("notice")).GetProperty("kind").GetString());
+        var notice = Assert.Single((await _reader.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static it => $"{it.GetProperty("kind")}" == "sealed");
+        Assert.Equal(("1", ""), (notice.GetProperty("title").GetString(), notice.GetProperty("nodeName").GetString()));
+        Assert.Equal(0, await Database.First<long>($"select count(*) from inbox where member = {Inspector.Id} and urgency = 'Soon'"));
+        await ReadAsync();
+        Assert.DoesNotContain("sealed", (await _reader.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
     }
 
     [Fact]

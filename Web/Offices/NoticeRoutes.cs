@@ -5,6 +5,7 @@ using Grains.Assessments;
 using Grains.Bulletins;
 using Grains.Corrections;
 using Grains.Development;
+using Grains.Disclosures;
 using Grains.Duties;
 using Grains.Elections;
 using Grains.EnterpriseContacts;
@@ -38,7 +39,7 @@ public sealed class OwnNotices(
     NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
     ActivityNotices activityNotices, ActivityQueries activities,
     Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TaskReminders tasks, BranchAuditQueries audits,
-    ContactNotices contacts,
+    ContactNotices contacts, DisclosureMatters disclosures,
     LateEntries lateEntries, PersonalDuties duties, UnseenQueries unseen, Invitations invitations, TimeProvider clock) : IFeature
 {
     /// <summary>How long a notice is shown.</summary>
@@ -105,7 +106,10 @@ public sealed class OwnNotices(
         var unread = await notices.Unread(member, cancellation);
         var waits = (await notices.Waits(member, clock.Now(), cancellation)).Select(static it =>
             new NoticeView(KindOf(it), it.Id, "", "", it.At) { New = it.New, Title = it.Title, Name = it.Name, OpensAt = it.Urgency == Urgency.Meeting ? it.OpensAt : null });
-        return new NoticesView([.. views.Select(view => view with { New = unread.Contains(view.At) }).Concat(waits).OrderByDescending(static v => v.At).ThenBy(static v => v.Id, StringComparer.Ordinal)]);
+        // It has no time of its own, and stays until the report is opened.
+        NoticeView[] sealedOnes = await disclosures.Unread(by, clock.Now(), cancellation) is > 0 and var count
+            ? [new NoticeView(NoticeKind.Sealed, "sealed", "", "", clock.Now()) { New = true, Title = $"{count}" }] : [];
+        return new NoticesView([.. views.Select(view => view with { New = unread.Contains(view.At) }).Concat(waits).Concat(sealedOnes).OrderByDescending(static v => v.At).ThenBy(static v => v.Id, StringComparer.Ordinal)]);
     }
 
     private static NoticeKind KindOf(AccountChange it) => it.Action switch
@@ -205,6 +209,8 @@ public enum NoticeKind
     Talk,
     /// <summary>The member has not been seen at organisational life for a long time.</summary>
     Unseen,
+    /// <summary>「1 件待办」 for a 纪检委员. The title is the number.</summary>
+    Sealed,
 }
 
 /// <summary>How a hidden message of the reader's own stands: hidden, under appeal, restored, or hidden for good.</summary>

@@ -26,6 +26,8 @@ const load = () =>
       await tell()
     })
     .catch(() => undefined)
+/** What waits behind a reader's passphrase is neither marked as read nor kept on the device. */
+const lasting = () => all.value.filter((it) => it.kind !== 'sealed')
 const placeOf = (it: NoticeLine) => it.id.split('/')[0]!
 const meetingPath = (it: NoticeLine) => `/meeting/${placeOf(it)}`
 /** Where a line leads: to what was said, not only to the place. */
@@ -76,6 +78,7 @@ const links: typeof paths = {
   taskAbove: bookPath,
   branchAudit: (it) => `/org/audits/${it.id}`,
   contact: (it) => ({ cf: '/org/contracts', at: '/org/attestations' })[it.id.slice(0, 2)] ?? '/selections',
+  sealed: () => '/org/sealed',
   suggestion: () => '/me/suggestions',
   suggestionAnswered: () => '/me/suggestions',
 }
@@ -84,7 +87,7 @@ async function tell() {
   if (document.visibilityState === 'hidden') return
   const seen = new Map<string, number>()
   // The latest stands first.
-  for (const it of all.value.filter((it) => it.new)) {
+  for (const it of lasting().filter((it) => it.new)) {
     const place = it.kind in paths && !it.training ? placeOf(it) : 'me'
     if (!seen.has(place)) seen.set(place, it.at)
   }
@@ -145,7 +148,7 @@ function lineOf(it: NoticeLine): string {
     })
   return t('notices.term', { role: term('role', it.role ?? ''), day: date(it.at) })
 }
-useSaved('notices', () => all.value.map((it) => ({ what: lineOf(it), line: dayClock(it.at) })))
+useSaved('notices', () => lasting().map((it) => ({ what: lineOf(it), line: dayClock(it.at) })))
 </script>
 
 <template>
@@ -158,7 +161,7 @@ useSaved('notices', () => all.value.map((it) => ({ what: lineOf(it), line: dayCl
         <p v-if="isRefusal(it)"><AppealLink /></p>
         <p class="small quiet">
           <span v-if="it.new" class="tag ink" data-testid="notice-new">{{ t('notices.new') }}</span>
-          {{ [it.nodeName, dayClock(it.at)].filter(Boolean).join(' · ') }}
+          {{ [it.nodeName, it.kind !== 'sealed' && dayClock(it.at)].filter(Boolean).join(' · ') }}
         </p>
       </li>
     </ul>

@@ -147,6 +147,7 @@ const words: typeof zh = {
   cancelled: '“{title}” on {time} is cancelled: {why}',
   proposalAnswered: 'Your proposed item “{title}” has an answer',
   markAnswered: '{name} answered your objection to your attendance at “{title}”',
+  sealed: 'Waiting for you: {title}',
   case: 'There is news in a case',
   transfer: 'There is news about your transfer to “{title}”',
   transferInvitation: 'You are invited to transfer your membership to “{title}”',

@@ -135,6 +135,7 @@ export default {
   cancelled: '{time} 的“{title}”已取消：{why}',
   proposalAnswered: '你建议的议题“{title}”有了答复',
   markAnswered: '{name}答复了你对“{title}”出席记录的异议',
+  sealed: '{title} 件待办',
   case: '有一件事项有新进展',
   transfer: '转往“{title}”的组织关系有新进展',
   transferInvitation: '支部请你把组织关系转入“{title}”',
