@@ -50,7 +50,9 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     /// <summary>Only the matters that wait now are put off: a new one of the same kind shows at once.</summary>
     public Task<Refusal?> PutOff(Actor by, PutOffLine asked) => commands.Run(by.Member, asked.RequestId, $"put off {asked.Kind} {asked.Node} {asked.Days}", async now =>
     {
-        Matter[] line = [.. (await Waiting(by, now, default)).Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind).Select(static it => it.Matter)];
+        // Putting a report off would store that there is one, and its deadline, where the reader's data and the commands are kept.
+        Matter[] line = asked.Kind == MatterKind.Sealed ? []
+            : [.. (await Waiting(by, now, default)).Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind).Select(static it => it.Matter)];
         var due = line.Min(static it => it.Due);
         if ((asked.Days is < 0 or > DaysMost ? Rulebook.PutOffDays : line is [] ? Rulebook.NotFound : asked.Days > 0 && due <= now ? Rulebook.PutOffLate : null) is { } refusal)
         {

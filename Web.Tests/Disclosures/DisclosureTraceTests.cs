@@ -82,6 +82,33 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
     }
 
     [Fact]
+    public async Task No_count_of_the_runtime_shows_the_code_that_it_loads_or_what_it_throws()
+    {
+        await ReportAsync();
+        (await _tab.PostAsync("/api/box/send", "{broken")).Expect(HttpStatusCode.BadRequest);
+        var figures = await hub.FiguresAsync();
+        Assert.Contains("dotnet_gc_collections", figures, StringComparison.Ordinal);
+        Assert.DoesNotMatch("dotnet_(assembly|jit|exceptions|gc_heap_total_allocated|thread_pool_work_item)", figures);
+    }
+
+    [Fact]
+    public async Task A_report_from_an_address_that_the_hub_does_not_know_as_its_own_is_refused_without_a_line_in_the_log()
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/api/box/send") { Content = HubCaller.Json("{}"), Headers = { { "Origin", "https://other-name.example" } } };
+        (await _tab.SendAsync(request)).Expect(HttpStatusCode.Forbidden, "request.origin");
+        Assert.DoesNotContain("other-name.example", hub.Logs.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_report_cannot_be_put_off_which_would_store_that_there_is_one()
+    {
+        await ReportAsync();
+        await ReadAsync();
+        (await _reader.PostAsync("/api/desk/put-off", $$"""{"requestId":"{{Moves.Request()}}","kind":"sealed","node":"{{Tenant.Root}}","days":1}""")).Expect(HttpStatusCode.NotFound);
+        Assert.NotNull(await _reader.WaitingAsync("sealed"));
+    }
+
+    [Fact]
     public async Task The_cookie_of_the_tab_beside_it_is_ignored()
     {
         // New sessions, of which no earlier sight is still to be written.

@@ -19,11 +19,14 @@ public sealed class Unobserved(RequestDelegate next)
 
     /// <summary>
     /// Instruments that count connections and statements before anybody can know what they are for. Less the counted requests, they
-    /// would be the requests of reporters.
+    /// would be the requests of reporters. The runtime's exact counts would show the first report after a start by the code that it
+    /// loads, a picture by its memory, and a refused one by the type of its exception.
     /// </summary>
     public static bool Betrays(string instrument) =>
         instrument is "http.server.active_requests" or "kestrel.active_connections" or "kestrel.connection.duration" or "kestrel.queued_connections"
             or "kestrel.active_tls_handshakes" or "kestrel.tls_handshake.duration"
+            or "dotnet.assembly.count" or "dotnet.exceptions" or "dotnet.gc.heap.total_allocated" or "dotnet.thread_pool.work_item.count"
+        || instrument.StartsWith("dotnet.jit.", StringComparison.Ordinal)
         || instrument.StartsWith("db.client.operation", StringComparison.Ordinal) || instrument.StartsWith("db.client.commands", StringComparison.Ordinal);
 
     public Task InvokeAsync(HttpContext context)

@@ -4,6 +4,7 @@ using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Web.Api;
+using Web.Disclosures;
 using Web.Tokens;
 
 namespace Web.Security;
@@ -62,7 +63,7 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
             return true;
         }
 
-        if (Uri.TryCreate(told, UriKind.Absolute, out var page) && page.Scheme is "http" or "https"
+        if (!Unobserved.Covers(request) && Uri.TryCreate(told, UriKind.Absolute, out var page) && page.Scheme is "http" or "https"
             && _told.Count < ToldMost && _told.TryAdd(page.GetLeftPart(UriPartial.Authority), true))
         {
             LogForeign(page.GetLeftPart(UriPartial.Authority), own);
