@@ -18,6 +18,8 @@ create table activity (
     due_at bigint,
     -- Why it was declined or cancelled, or why a bid other than the first won.
     reason ctext not null default '',
+    -- When it was declined or cancelled by a person.
+    called_off_at bigint,
     -- Counts changes of the plan; the version counts every change.
     revision bigint not null default 0,
     version bigint not null default 0

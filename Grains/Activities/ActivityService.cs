@@ -80,7 +80,7 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
         Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
         return !row.Runs(now) ? Rulebook.ActivityOver
             : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
-            : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled).Must($"update activity set reason = {reason} where id = {id}")
+            : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled).Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
                 .Audit(ActivityActions.Cancel, row.Node, id).Then(await notices.Send(declines ? ActivityNews.Declined : ActivityNews.Cancelled, row, involved, now, reason));
     });
 
