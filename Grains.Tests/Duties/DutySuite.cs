@@ -163,6 +163,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var corrections = year.Get<CorrectionService>();
         var objection = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), CorrectionField.Attendance, "absent", "我没去", id));
         Assert.Equal(Missed, await year.State(DutyIds.ThemeDay, "2026-04"));
+        Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(year.Secretary, objection.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
         Assert.Null((await corrections.Decide(year.Above, objection.Result, new DecideCorrection(People.Request(), Apply: false, "有签到", null))).Refusal);
         Assert.Equal(Done, await year.State(DutyIds.ThemeDay, "2026-04"));
 

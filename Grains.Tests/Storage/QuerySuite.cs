@@ -181,7 +181,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     {
         var attendance = new AttendanceQueries(fixture.Database);
 
-        Assert.Equal(new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present), Assert.Single(await attendance.Own(_people["甲"].Id)));
+        Assert.Equal(new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present, Disputed: false), Assert.Single(await attendance.Own(_people["甲"].Id)));
         Assert.Equal(Presence.Excused, Assert.Single(await attendance.Own(_people["丁"].Id)).Presence);
         Assert.Empty(await attendance.Own(_people["庚"].Id));
     }

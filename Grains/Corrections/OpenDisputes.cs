@@ -7,6 +7,9 @@ public sealed class OpenDisputes(HubDatabase database) : IFeature
 {
     public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
 
+    public Task<IReadOnlyList<string>> MeetingsOf(string member) =>
+        database.Query<string>($"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'");
+
     public Task<HashSet<string>> OfHours(int year) => Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
 
     private async Task<HashSet<string>> Members(Sql which) => [.. await database.Query<string>($"select member from correction where state = 'Open' and {which}")];

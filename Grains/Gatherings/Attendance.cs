@@ -121,6 +121,10 @@ public sealed record RosterStatus(
     /// <summary>When the member was last called once more.</summary>
     [Id(7)]
     public DateTimeOffset? RemindedAt { get; init; }
+
+    /// <summary>After the closing: the member says that the mark is wrong, and nobody has decided yet.</summary>
+    [Id(8)]
+    public bool Disputed { get; init; }
 }
 
 /// <summary>The figures everyone in the room sees; absolute, so that a lost one does no harm.</summary>

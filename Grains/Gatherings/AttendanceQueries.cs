@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Corrections;
 using Grains.Rules;
 using Storage;
 using Storage.Queries;
@@ -6,7 +7,7 @@ using Storage.Queries;
 namespace Grains.Gatherings;
 
 /// <summary>A member's own attendance at one gathering; <paramref name="Share"/> is 0–1 of its length.</summary>
-public sealed record OwnAttendance(string Gathering, string Topic, DateTimeOffset OpenedAt, int Seconds, double Share, Presence Presence);
+public sealed record OwnAttendance(string Gathering, string Topic, DateTimeOffset OpenedAt, int Seconds, double Share, Presence Presence, bool Disputed);
 
 /// <summary>How a gathering went, a row a minute.</summary>
 public sealed record Timeline(
@@ -58,6 +59,7 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             select member, inside, at from attendance_mark where gathering = {id} and member in {lines.Select(static line => line.Member).ToArray()} order by id
             """, cancellation)).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
+        var disputed = await new OpenDisputes(database).OfMeeting(id);
         var (opened, ended) = (gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt, gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt);
         return (
             [
@@ -66,7 +68,7 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
                     var stay = Stay.Of(marks[line.Member], opened, ended);
                     return new RosterStatus(
                         new RosterLine(line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible) { Granted = line.Granted },
-                        stay.ToPresence(line.Reason is not null), stay.Inside, isFolded ? null : stay.FirstIn, stay.Seconds, line.Messages, line.Reason);
+                        stay.ToPresence(line.Reason is not null), stay.Inside, isFolded ? null : stay.FirstIn, stay.Seconds, line.Messages, line.Reason) { Disputed = disputed.Contains(line.Member) };
                 }),
             ],
             lines.Count == Paging.Clamp(count) ? lines[^1].Place : null);
@@ -91,13 +93,14 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             select gathering, member, inside, at from attendance_mark
             where member = {member} and gathering in {gatherings.Select(static row => row.Id).ToArray()} order by id
             """, cancellation)).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
+        var disputed = await new OpenDisputes(database).MeetingsOf(member);
         return
         [
             .. gatherings.Select(row =>
             {
                 var (stay, length) = (Stay.Of(marks[row.Id], row.Opened, row.Ended), (int)(row.Ended - row.Opened).TotalSeconds);
                 var share = length <= 0 ? 0 : Math.Round(Math.Clamp((double)stay.Seconds / length, 0, 1), 3);
-                return new OwnAttendance(row.Id, row.Topic, row.OpensAt, stay.Seconds, share, stay.ToPresence(row.Excused));
+                return new OwnAttendance(row.Id, row.Topic, row.OpensAt, stay.Seconds, share, stay.ToPresence(row.Excused), disputed.Contains(row.Id));
             }),
         ];
     }

@@ -41,10 +41,10 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
     internal async Task<string?> Wanted(string gathering, string? asked) => Choices((await gatherings.One(gathering))!.Charter.Type)
         .Select(static it => it.ToString()).FirstOrDefault(name => name.Equals(asked, StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Officers who set a mark for the member by hand, and so cannot decide a dispute about it.</summary>
+    /// <summary>Officers who set a mark for the member by hand or entered the whole meeting later, and so cannot decide a dispute about it.</summary>
     internal Task<IReadOnlyList<string>> EnteredBy(string gathering, string member) => database.Query<string>($"""
-        select distinct actor from audit where subject = {gathering} and detail = {member} and actor <> {member}
-            and action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})
+        select distinct actor from audit where subject = {gathering} and actor <> {member}
+            and (action = {Votes.VoteActions.EnterLate} or (detail = {member} and action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})))
         """);
 
     /// <summary>

@@ -186,6 +186,7 @@ public sealed partial class MeetingRecordTests
         var before = await data.Query<long>($"select at from attendance_mark where gathering = {id} and member = {Member.Id} order by at");
 
         var dispute = $"{(await Do(Member, "/api/me/corrections", new { requestId = Request, field = "attendance", about = id, wanted = "excused" })).Json.GetProperty("id")}";
+        Assert.Single((await Read(Secretary, $"{id}/roster", "lines")).EnumerateArray(), static it => it.TryGetProperty("disputed", out _));
         await Do(Secretary, $"/api/corrections/{dispute}/decide", new { requestId = Request, apply = true });
         Assert.Equal("excused", $"{await Read(Member, $"{id}/mark", "mark")}");
         Assert.NotEmpty(before);

@@ -42,6 +42,7 @@ onMounted(load)
             <RouterLink class="topic" :to="`/minutes/${line.gathering}`">{{ line.topic }}</RouterLink>
             <p class="small quiet">
               {{ day(line.openedAt) }} · {{ term('presence', line.presence) }}
+              <span v-if="line.disputed" class="tag">{{ t('common.disputed') }}</span>
               <template v-if="line.presence === 'present'">
                 · {{ t('common.minutes', { n: wholeMinutes(line.seconds) }) }} ·
                 {{ t('me.share', { n: Math.round(line.share * 100) }) }}

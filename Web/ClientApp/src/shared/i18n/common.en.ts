@@ -73,6 +73,7 @@ const words: typeof zh = {
     offlineHint: 'Check your network. It reconnects automatically.',
     errorTitle: 'This could not be loaded',
     people: '1 person | {n} people',
+    disputed: 'Disputed',
     withheld: 'Name withheld',
     minutes: '{n} min',
     update: 'A new version is ready',

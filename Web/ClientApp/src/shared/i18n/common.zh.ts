@@ -72,6 +72,7 @@ export default {
     offlineHint: '请检查网络。连上后会自动恢复。',
     errorTitle: '没有载入成功',
     people: '{n} 人',
+    disputed: '有异议',
     withheld: '姓名不公开',
     minutes: '{n} 分钟',
     update: '有新版本',
