@@ -3,6 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using Dapper;
+using Grains.Gateways;
 using Grains.Organisation;
 using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
@@ -182,12 +183,24 @@ public sealed class DisclosureTraceTests(TalkativeHub hub) : IClassFixture<Talka
     public async Task The_reader_is_told_at_the_full_hour_by_a_notice_that_is_stored_nowhere_and_goes_when_the_report_is_opened()
     {
         using var page = await HubSocket.OpenAsync(hub.Origin, _reader.Token, hub.Origin);
+        var grains = hub.Services.GetRequiredService<IGrainFactory>();
+        // The hours that have just elapsed ended this node's lease, and it hears nothing until it has registered again.
+        using var turns = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
+        for (var heard = page.HearAsync("notice"); !heard.IsCompleted; await turns.WaitForNextTickAsync())
+        {
+            grains.Tell(Inspector.Id, new Notice("own", "probe"));
+        }
+
         await ReportAsync();
         Assert.DoesNotContain("sealed", (await _reader.GetAsync("/api/me/notices")).Text, StringComparison.Ordinal);
 
         hub.Clock.Advance(TimeSpan.FromHours(1));
-        await hub.Services.GetRequiredService<Grains.Disclosures.DisclosureRounds>().Wake(hub.Services.GetRequiredService<IGrainFactory>(), hub.Clock.GetUtcNow(), default);
-        Assert.Equal("desk", (await page.HearAsync("notice")).GetProperty("kind").GetString());
+        await hub.Services.GetRequiredService<Grains.Disclosures.DisclosureRounds>().Wake(grains, hub.Clock.GetUtcNow(), default);
+        while ((await page.HearAsync("notice")).GetProperty("kind").GetString() != "desk")
+        {
+            // More of the probes.
+        }
+
         var notice = Assert.Single((await _reader.GetAsync("/api/me/notices")).Json.GetProperty("notices").EnumerateArray(), static it => $"{it.GetProperty("kind")}" == "sealed");
         Assert.Equal(("1", ""), (notice.GetProperty("title").GetString(), notice.GetProperty("nodeName").GetString()));
         Assert.Equal(0, await Database.First<long>($"select count(*) from inbox where member = {Inspector.Id} and urgency = 'Soon'"));

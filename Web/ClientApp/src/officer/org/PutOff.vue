@@ -18,7 +18,9 @@ const now = useNow()
 const keyOf = (line: MatterView) => `${line.node} ${line.kind} ${line.until}`
 const nameOf = (line: MatterView) =>
   props.posts.size > 1 ? `${props.posts.get(line.node)} · ${what(line)}` : what(line)
-const open = computed(() => desk.matters?.filter((it) => it.kind !== 'sealed' && (it.due ?? Infinity) > now.value) ?? [])
+const open = computed(
+  () => desk.matters?.filter((it) => it.kind !== 'sealed' && (it.due ?? Infinity) > now.value) ?? [],
+)
 const form = ref<{ back: boolean; key: string; days: number }>()
 const offered = computed(() => (form.value?.back ? desk.putOff : open.value))
 const line = computed(() => offered.value.find((it) => keyOf(it) === form.value?.key))
