@@ -27,7 +27,7 @@ public sealed record MinutesView(
     string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
-public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool Disputed);
+public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool? Disputed);
 
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
@@ -67,7 +67,7 @@ public sealed class MinutesReader(
         var disputed = await disputes.OfMeeting(charter.Id);
         return
         [
-            .. people.Select(it => new MinutesName(withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly, disputed.Contains(it.Member)))
+            .. people.Select(it => new MinutesName(withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly, disputed.Contains(it.Member) ? true : null))
                 .OrderBy(static it => it.Name.Length == 0),
         ];
     }
