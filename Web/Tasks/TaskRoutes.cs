@@ -3,7 +3,6 @@ using Grains.Statistics;
 using Grains.Tasks;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Assessments;
@@ -59,27 +58,6 @@ public sealed class TaskRoutes : IRoutes
     private static async Task<Answer<TaskImport>> Import(string id, string? requestId, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
     {
         var (refusal, book) = await tasks.Issued(by, id);
-        if ((refusal ?? (context.Request.ContentLength > FileMost ? Rulebook.TaskFile : null)) is { } refused)
-        {
-            return refused;
-        }
-
-        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
-        {
-            limit.MaxRequestBodySize = FileMost;
-        }
-
-        using var upload = new MemoryStream();
-        await context.Request.Body.CopyToAsync(upload, context.RequestAborted);
-        upload.Position = 0;
-        try
-        {
-            using var file = RosterFile.Open(upload);
-            return Answers.Either(await sheet.Import(by, book!, requestId, file.Tables.Take(1).SelectMany(static it => it.Rows)));
-        }
-        catch (FormatException)
-        {
-            return Rulebook.TaskFile;
-        }
+        return refusal ?? await SmallTable.Take<TaskImport>(context, FileMost, Rulebook.TaskFile, async rows => Answers.Either(await sheet.Import(by, book!, requestId, rows)));
     }
 }
