@@ -14,13 +14,15 @@ public enum ActivityNews
     StintConfirmed, StintRefused,
     /// <summary>The unit that an activity or a project is for was dissolved, or the one that had taken it on.</summary>
     Dissolved, HostDissolved,
+    VenueApproved, VenueDeclined, VenueLapsed, VenueCancelled,
+    DutyCancelled, SlotFree, NoShow, NoShowLifted,
 }
 
-/// <summary>A notice about the activity, project or stint <paramref name="Subject"/>.</summary>
+/// <summary>A notice about the activity, project, stint or booking <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]
 public sealed record ActivityNotice(ActivityNews News, string Subject, string Title, string Why, DateTimeOffset At);
 
-/// <summary>Notices about activities, projects and stints. Each is committed with its cause, together with the inbox line that makes the phone ring.</summary>
+/// <summary>Notices about activities, projects, stints and bookings. Each is committed with its cause, together with the inbox line that makes the phone ring.</summary>
 public sealed class ActivityNotices(HubDatabase database) : IFeature
 {
     /// <summary>Live events that make open pages reload. The first also stands for a new notice.</summary>
@@ -31,14 +33,14 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature
 
     /// <param name="members">Who gets it is selected inside the transaction.</param>
     /// <param name="candidates">Whose devices are told, where that depends on the transaction.</param>
-    internal async Task<Changes> Send(ActivityNotice notice, Sql members, Sql? candidates = null)
+    internal async Task<Changes> Send(ActivityNotice notice, Sql members, Sql? candidates = null, Urgency urgency = Urgency.Soon)
     {
         var (news, subject, title, why, at) = notice;
         var line = $"{Word.Place}/{at.ToUnixTimeMilliseconds()}";
         var changes = new Changes()
             .May($"""
                 insert into inbox (member, event, urgency, place, at, next_at)
-                select id, {line}, {Urgency.Soon}, {Word.Place}, {at}, {at} from member where id in ({members}) on conflict do nothing
+                select id, {line}, {urgency}, {Word.Place}, {at}, {at} from member where id in ({members}) on conflict do nothing
                 """)
             .May($"""
                 insert into activity_notice (member, subject, news, title, why, at) select id, {subject}, {news}, {title}, {why}, {at} from member where id in ({members})

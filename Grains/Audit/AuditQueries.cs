@@ -84,6 +84,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
                         and a.subject in (select id from mine))
                     or (a.action = 'activity.look' and a.detail in (select activity from activity_place where member = {member} and at <= a.at))
                     or (a.action = 'project.look' and a.detail in (select project from project_place where member = {member} and at <= a.at))
+                    or (a.action = 'rota.look' and a.detail in (select duty from appointment where member = {member} and at <= a.at))
                     or (a.action = 'volunteering.stints.look' and a.subject in (select host from stint where member = {member} and at <= a.at))
                     or (a.action = 'volunteering.short.look' and a.subject in (
                         select case when n.kind = 'Group' then n.parent else n.id end from member m join node n on n.id = m.node where m.id = {member}))

@@ -50,6 +50,8 @@ public enum MatterKind
     Study,
     Suggestion,
     Term, Transfer,
+    /// <summary>A request for a venue to approve.</summary>
+    Venue,
 }
 
 /// <summary>A matter that waits for an officer.</summary>

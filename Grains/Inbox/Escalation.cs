@@ -15,7 +15,7 @@ public enum Urgency
     Digest,
     /// <summary>At once and at any hour: a new sign-in code. Lapses after a day.</summary>
     Security,
-    /// <summary>At once, but nobody is woken: what operators have to look at. Lapses after a day.</summary>
+    /// <summary>At once, but nobody is woken: what operators have to look at, a booking that was cancelled, a slot that is free. Lapses after a day.</summary>
     Alarm,
     /// <summary>It waits in the hub.</summary>
     Never,

@@ -187,6 +187,16 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select s.day, s.work, n.name as organisation, s.minutes, s.front_line, s.state, s.answer, s.decided_at from stint s join node n on n.id = s.host
             where s.member = @Member order by s.day, s.at
             """),
+        new("appointments", "办事预约", ["appointment", "appointment_wait"], """
+            select a.name as agency, s.name as service, p.starts_at, p.state, p.ticked, p.at
+            from appointment p join agency a on a.id = p.agency left join agency_service s on s.id = p.service where p.member = @Member
+            union all select a.name, null, d.starts_at, 'Waiting', '', w.at from appointment_wait w join duty_day d on d.id = w.duty join agency a on a.id = d.agency where w.member = @Member
+            order by 3
+            """),
+        new("venueBookings", "场地预订", ["venue_booking"], """
+            select v.name as venue, n.name as organisation, b.purpose, t.starts_at, t.ends_at, t.holds, b.state, b.reason, b.at
+            from venue_booking b join venue v on v.id = b.venue join node n on n.id = b.unit join venue_time t on t.booking = b.id where b.member = @Member order by t.starts_at
+            """),
         new("putOff", "工作台暂缓的事项", ["desk_put_off"], """
             select kind, until from desk_put_off where member = @Member order by until
             """),

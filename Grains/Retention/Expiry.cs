@@ -3,7 +3,7 @@ using Storage;
 namespace Grains.Retention;
 
 /// <summary>Kinds of data that are not kept for ever, in the order in which they are shown. The names are stored; never rename one.</summary>
-public enum DataKind { Sessions, RoomMedia, Attendance, RoomText, Vouchers, DuesBases, Inbox, Reading, Applications }
+public enum DataKind { Sessions, RoomMedia, Attendance, RoomText, Vouchers, DuesBases, Inbox, Reading, Applications, Bookings }
 
 public enum KeptUnit { Days, Months, Years }
 

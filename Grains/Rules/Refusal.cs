@@ -13,5 +13,8 @@ public sealed record Refusal(
     [property: Id(3)] int Status = 409)
 {
     /// <summary>For the second of two officers who did the same thing.</summary>
-    public Refusal After(string? first) => first is null ? this : this with { Zh = $"{Zh}先办理的是{first}。", En = $"{En} {first} was first." };
+    public Refusal After(string? first) => first is null ? this : And($"先办理的是{first}。", $"{first} was first.");
+
+    /// <summary>With one more sentence, about this very request.</summary>
+    public Refusal And(string zh, string en) => this with { Zh = Zh + zh, En = $"{En} {en}" };
 }

@@ -734,6 +734,34 @@ public static class Rulebook
     // Mediation, the forum and secretaries who help each other
 
     // Duty, appointments and venues
+    public static readonly Refusal VenuePlan = new("venue.plan", "请填写名称、地址（各不超过 60 个字）、开放时间和正确的经纬度。", "Fill in a name and an address of at most 60 characters each, the hours, and a valid latitude and longitude.", 400);
+    public static readonly Refusal VenuePlace = new("venue.place", "请填写登记地址（不超过 60 个字）和正确的经纬度。", "Fill in the registered address, in at most 60 characters, and a valid latitude and longitude.", 400);
+    public static readonly Refusal VenueSystem = new("venue.system", "请说明坐标系：WGS-84、GCJ-02 或 BD-09，它们相差几百米。", "Name the coordinate system: WGS-84, GCJ-02 or BD-09. They are hundreds of metres apart.", 400);
+    public static readonly Refusal VenueFile = new("venue.file", "没有导入。表格第一行是列名，要有名称、地址、纬度、经度；名称不能重复，最多 1000 行、1 MB。", "Nothing was imported. The first row names the columns, among them name, address, latitude and longitude. Each name stands once, in at most 1,000 rows and 1 MB.", 400);
+    public static readonly Refusal VenueChanged = new("venue.changed", "有人刚刚改过，请看过最新内容再改。", "Somebody has just changed this. Look at it again first.");
+    public static readonly Refusal VenueClosure = new("venue.closure", "请从今天或以后选择关闭的日期，并写明原因（不超过 60 个字）。", "Choose days from today on, and give a reason of at most 60 characters.", 400);
+    public static readonly Refusal VenueCircle = new("venue.circle", "半径在 100 至 10000 米之间，并请写明依据。", "The radius is between 100 and 10,000 metres, and needs its source.", 400);
+    public static readonly Refusal VenuePurpose = new("venue.purpose", "请写明用途，不超过 60 个字。", "Say what it is for, in at most 60 characters.", 400);
+    public static readonly Refusal VenueTime = new("venue.time", "请选择今后 90 天内的时间，每次至少 15 分钟。", "Choose times within the next 90 days, each of at least 15 minutes.", 400);
+    public static readonly Refusal VenueTaken = new("venue.taken", "没有预订：场地已被占用，请换个时间。", "Nothing was booked, because the venue is taken. Choose another time.");
+    public static readonly Refusal VenueClosed = new("venue.closed", "没有预订：场地那时不开放。", "Nothing was booked, because the venue is closed then.");
+    public static readonly Refusal VenuesOpen = new("venue.open-most", "一个单位最多有 3 个未结束的预订，请先用完或取消一个。", "A unit can have up to 3 open bookings. Use or cancel one first.");
+    public static readonly Refusal VenueDecided = new("venue.decided", "这个申请已经办理、撤回或过期。", "This request has been decided or withdrawn, or has lapsed.");
+    public static readonly Refusal VenueOver = new("venue.over", "这个预订已经开始或已取消。", "This booking has begun or was cancelled.");
+    public static readonly Refusal RotaHours = new("rota.hours", "请填写地点和今后 90 天内的时间；每个时段至少 5 分钟，且不长于值班时间。", "Fill in the place and a time within the next 90 days. A slot has at least 5 minutes, and fits into the hours.", 400);
+    public static readonly Refusal RotaEmpty = new("rota.empty", "办事目录里还没有部门，请先添加。", "The directory has no agencies yet. Add them first.");
+    public static readonly Refusal RotaTwice = new("rota.twice", "这个部门那时已经在值班。", "This agency is on duty then already.");
+    public static readonly Refusal RotaSwap = new("rota.swap", "只能和别的部门对调还没开始的值班。", "Only days of two different agencies can be swapped, and only before they begin.");
+    public static readonly Refusal RotaWho = new("rota.who", "请写明部门里是谁同意的。", "Say who at the agency agreed.", 400);
+    public static readonly Refusal DutyOver = new("appointment.over", "这个时间已经过去或已取消，请另选一个。", "This time has passed or was cancelled. Choose another.");
+    public static readonly Refusal SlotTaken = new("appointment.taken", "这个时段刚被别人约走了，请另选一个，或等空位通知。", "Somebody has just taken this slot. Choose another, or ask to be told when one is free.");
+    public static readonly Refusal AppointmentsOpen = new("appointment.open-most", "最多同时有 2 个预约，请先办完或取消一个。", "You can have up to 2 open appointments. Keep or cancel one first.");
+    public static readonly Refusal AppointmentsLimited = new("appointment.limited", "你在 90 天内有 2 次没有到场，暂时只能有 1 个预约。", "After 2 no-shows within 90 days, you can have only 1 open appointment for now.");
+    public static readonly Refusal AppointmentOverlaps = new("appointment.overlaps", "你在这个时间已有别的预约。", "You have another appointment at this time.");
+    public static readonly Refusal AppointmentService = new("appointment.service", "这个部门不办这项业务，请重新选择。", "This agency does not offer that service. Choose again.", 400);
+    public static readonly Refusal AppointmentBegun = new("appointment.begun", "预约已经开始，不能取消了。", "The appointment has begun, and can no longer be cancelled.");
+    public static readonly Refusal NoShowDay = new("appointment.no-show-day", "未到场只能在预约开始后的当天登记，且只能登记一次。", "A no-show is entered once, on the same day, after the appointment has begun.");
+    public static readonly Refusal NoShowNone = new("appointment.no-show-none", "这个预约没有未到场记录，或记录已经撤销。", "This appointment has no no-show, or it has been lifted.");
 
     // Activities, projects and volunteering
     public static readonly Refusal ActivityText = new("activity.text", "名称和地点要填写，各不超过 60 个字；说明不超过 4000 个字。", "Fill in the required texts: names and places have at most 60 characters, descriptions at most 4,000.", 400);
