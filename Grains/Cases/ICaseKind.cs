@@ -4,7 +4,7 @@ using Grains.Time;
 namespace Grains.Cases;
 
 /// <summary>The names are stored; never rename one.</summary>
-public enum CaseKind { Appeal, Service, Mediation, Suggestion, Joint }
+public enum CaseKind { Appeal, Service, Mediation, Suggestion, Joint, NoShow }
 
 /// <summary>
 /// A kind of case. The engine finds it by this mark, and runs its steps, clocks, desks and readers. A feature adds:

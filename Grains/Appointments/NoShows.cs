@@ -1,0 +1,118 @@
+using System.Text.Json.Serialization;
+using Grains.Activities;
+using Grains.Cases;
+using Grains.Rotas;
+using Grains.Rules;
+using Grains.Time;
+using Grains.Venues;
+using Storage;
+
+namespace Grains.Appointments;
+
+/// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>
+/// <param name="IsToday">It has begun today, so a no-show can be entered.</param>
+public sealed record Visitor(string Id, DateTimeOffset At, string Name, string? Service, int Papers, int Ready, AppointmentState State, bool IsDisputed, bool IsToday);
+
+/// <param name="Withheld">Appointments of the reader's own branch and colleagues, which only the agency sees.</param>
+public sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] Visitors, int Withheld);
+
+/// <param name="Missed">Else the entry is taken back.</param>
+public sealed record EnterNoShow(string? RequestId, [property: JsonRequired] bool Missed);
+
+public sealed record DisputeNoShow(string? RequestId, [Optional] string? Reason);
+
+/// <summary>The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post.</summary>
+public sealed class NoShows(
+    CommandRunner commands, HubDatabase database, AppointmentQueries appointments, DutyQueries duties, CaseService cases, ActivityNotices notices, HubCalendar calendar, TimeProvider clock)
+    : IFeature
+{
+    private static readonly Limit DecidedWithin = Limit.WorkingDays(5);
+
+    public async Task<VisitorList?> Visitors(DutyCaller by, string duty)
+    {
+        if (await duties.SpokenFor(by, duty) is not { } day)
+        {
+            return null;
+        }
+
+        var rows = await appointments.Read($"p.duty = {duty} and p.{DutyRow.Holds} and {SeenBy(by)}");
+        var names = (await database.Query<(string Id, string Name)>($"select id, name from member where id in {rows.Select(static it => it.Member).ToArray()}")).ToDictionary();
+        return new VisitorList(
+            day.Node,
+            [.. rows.Select(it => new Visitor(
+                it.Id, it.StartsAt, names[it.Member], it.ServiceName, it.PaperList.Length, it.PaperList.Intersect(AppointmentRow.Lines(it.Ticked)).Count(), it.State, it.IsDisputed,
+                IsToday(it, clock.Now())))],
+            Math.Max(0, day.Booked - rows.Count));
+    }
+
+    /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
+    public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) => commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now =>
+        await appointments.Read($"p.id = {id} and p.{DutyRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
+        : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
+        : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? Rulebook.NoShowDay
+        : new Changes().Must($"""
+            update appointment set state = {(asked.Missed ? AppointmentState.NoShow : AppointmentState.Lifted)}, missed_by = coalesce(missed_by, {by.Id}) where id = {id} and state = {row.State}
+            """).Then(await notices.Send(new ActivityNotice(asked.Missed ? ActivityNews.NoShow : ActivityNews.NoShowLifted, row.Duty, TitleOf(row), "", now), $"{row.Member}")));
+
+    /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
+    public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow asked) => commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
+    {
+        if (await appointments.Read($"p.id = {id} and p.member = {by.Member}") is not [var row])
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (row.Dispute is not null || row.State != AppointmentState.NoShow)
+        {
+            return row.State is AppointmentState.NoShow or AppointmentState.Lifted ? new Changes() : Rulebook.NoShowNone;
+        }
+
+        var barred = await database.Query<string>($"""
+            select distinct o.member from office o join node n on n.id = o.node join node desk on desk.id = {row.Node}
+            where o.ended_at is null and substr(desk.path, 1, length(n.path)) = n.path and o.member <> {by.Member}
+                and (o.member = {row.MissedBy ?? ""} or {IsCloseTo($"{by.Member}", $"o.member")})
+            """);
+        var filed = await cases.File(
+            CaseCaller.Of(by), new NewCase(CaseKind.NoShow, row.Node, DecidedWithin, TitleOf(row), asked.Reason ?? "", [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)]), now,
+            file => new Changes().Must($"update appointment set dispute = {file.Id} where id = {id} and dispute is null"));
+
+        // If only the person's own people could decide, the doubt counts for the person.
+        return filed.Refusal == Rulebook.CaseNoDesk ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'") : filed;
+    });
+
+    private static Sql SeenBy(DutyCaller by) => by.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
+
+    /// <summary>The other one lives or holds a post in the person's branch or one of its groups, or works in or heads the same enterprise.</summary>
+    private static Sql IsCloseTo(Sql person, Sql other) => $"""
+        (exists (
+            select 1 from member pm join node home on home.id = pm.node
+            join node x on x.id in (select node from member where id = {other} union select node from office where member = {other} and ended_at is null)
+            where pm.id = {person} and case when x.kind = 'Group' then x.parent else x.id end = case when home.kind = 'Group' then home.parent else home.id end)
+        or exists (
+            select 1 from enterprise_member pe join enterprise e on e.id = pe.enterprise
+            where pe.member = {person} and pe.ended_at is null
+                and (e.holder = {other} or exists (select 1 from enterprise_member oe where oe.enterprise = e.id and oe.member = {other} and oe.ended_at is null))))
+        """;
+
+    private bool IsToday(AppointmentRow row, DateTimeOffset now) => row.StartsAt <= now && calendar.DateOf(row.StartsAt) == calendar.DateOf(now);
+
+    private string TitleOf(AppointmentRow row) => $"{row.AgencyName} {new TimeRange(row.StartsAt, row.EndsAt).Text(calendar)}";
+}
+
+/// <summary>A disputed no-show as a kind of case. The no-show counts until the answer lifts it, and one that is lifted never comes back.</summary>
+public sealed class NoShowKind(HubDatabase database) : IFeature, ICaseKind
+{
+    public const string Lifted = "lifted";
+
+    public CaseKind Kind => CaseKind.NoShow;
+
+    public CaseTerms Terms { get; } = new(Rights.CommitteeRoles) { RaiseWithin = Limit.CalendarDays(30), Outcomes = [Lifted, "upheld"], Without = [CaseStep.Decline] };
+
+    public async Task<Changes> After(CaseStep taken, CaseFile file) => taken switch
+    {
+        CaseStep.Answer when file.Answers[^1].Outcome == Lifted => new Changes().May($"update appointment set state = 'Lifted' where dispute = {file.Id}"),
+        CaseStep.Answer when await database.First<string>($"select id from appointment where dispute = {file.Id} and state = 'Lifted'") is not null => Rulebook.NoShowNone,
+        CaseStep.Withdraw => new Changes().May($"update appointment set dispute = null where dispute = {file.Id}"),
+        _ => new Changes(),
+    };
+}
