@@ -35,6 +35,7 @@ public static class Rehearsals
             _ when path.StartsWith("/api/transfers/", StringComparison.Ordinal) => path.Replace("{id}", scene.Transfer, StringComparison.Ordinal),
             _ when path.StartsWith("/api/training/", StringComparison.Ordinal) => path.Replace("{id}", scene.Training.Id, StringComparison.Ordinal),
             _ when scene.Activities.Target(path) is { } activity => activity,
+            _ when scene.Bookings.Target(path) is { } booking => booking,
             _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
             _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
@@ -62,6 +63,7 @@ public static class Rehearsals
         {
             "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",
             _ when scene.Activities.Target(path) is not null => scene.Activities.Body(row),
+            _ when scene.Bookings.Body(row) is { } booking => booking,
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
             "POST /api/me/reading/goal" => """{"minutes":30}""",
             "POST /api/password/reset/code" => """{"phone":"13800138000"}""",

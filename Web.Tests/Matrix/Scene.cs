@@ -28,6 +28,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public TrainingScene Training { get; init; } = TrainingScene.None;
 
     public ActivityScene Activities { get; init; } = ActivityScene.None;
+    public BookingScene Bookings { get; init; } = new();
     public RecordsScene Records { get; init; } = new();
 
     public VoteScene Votes { get; init; } = new();
@@ -131,6 +132,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Activities = await ActivityScene.SetAsync(hub, Speaks),
+            Bookings = await BookingScene.SetAsync(hub, Speaks),
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",

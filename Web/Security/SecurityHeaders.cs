@@ -17,7 +17,7 @@ public sealed class SecurityHeaders(RequestDelegate next)
     public const string Sandbox = "sandbox; default-src 'none'";
 
     private const string Permissions =
-        "accelerometer=(), camera=(self), display-capture=(), geolocation=(), gyroscope=(), microphone=(self), payment=(), usb=()";
+        "accelerometer=(), camera=(self), display-capture=(), geolocation=(self), gyroscope=(), microphone=(self), payment=(), usb=()";
 
     public Task InvokeAsync(HttpContext context)
     {
