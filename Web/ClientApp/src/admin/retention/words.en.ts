@@ -15,6 +15,7 @@ const words: typeof zh = {
     inbox: 'Inboxes and the log of messages',
     reading: 'Records of reading and quizzes',
     applications: 'Applications of those not chosen as secretary',
+    bookings: 'Appointments and bookings of venues',
   },
   notes: {
     sessions: 'Counted from the day they expire.',
@@ -27,6 +28,7 @@ const words: typeof zh = {
     inbox: 'The records of codes are kept for one day.',
     reading: "Each month's totals stay.",
     applications: 'Counted from the answer or the withdrawal.',
+    bookings: 'Counted from the end of the time that was booked.',
   },
   days: '{n} d',
   months: '{n} months',

@@ -13,6 +13,7 @@ export default {
     inbox: '收件箱和提醒记录',
     reading: '阅读和答题记录',
     applications: '没有选上的人的报名材料',
+    bookings: '预约和场地预订',
   },
   notes: {
     sessions: '从过期那天算起。',
@@ -24,6 +25,7 @@ export default {
     inbox: '验证码的记录只保留一天。',
     reading: '每月的合计不删除。',
     applications: '从答复或退出那天算起。',
+    bookings: '从预约或预订的时间结束算起。',
   },
   days: '{n} 天',
   months: '{n} 个月',

@@ -13,6 +13,7 @@ const words: typeof zh = {
     mediation: 'Mediation',
     suggestion: 'Suggestion',
     joint: 'Between secretaries',
+    noShow: 'Disputed no-show',
   },
   states: {
     filed: 'Filed',

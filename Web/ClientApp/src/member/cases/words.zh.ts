@@ -5,7 +5,14 @@ export default {
   reportLine: '在新页面里写，不和你的账号关联，也不会出现在上面的事项里。',
   none: '还没有事项。从上面选一项提出后，这里会显示办到哪一步、谁在办、哪天前答复。',
   asOf: '截至 {t}',
-  kinds: { appeal: '申诉', service: '办事', mediation: '调解', suggestion: '建议', joint: '书记找书记' },
+  kinds: {
+    appeal: '申诉',
+    service: '办事',
+    mediation: '调解',
+    suggestion: '建议',
+    joint: '书记找书记',
+    noShow: '未到场异议',
+  },
   states: { filed: '待受理', accepted: '办理中', paused: '等待补充', answered: '已答复', closed: '已办结' },
   endings: {
     solved: '已解决',

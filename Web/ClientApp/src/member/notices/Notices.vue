@@ -51,7 +51,7 @@ const links: typeof paths = {
   activity: (it) =>
     it.activity?.startsWith('stint')
       ? '/activities/volunteering'
-      : `/activities/${it.id.startsWith('pj-') ? 'projects' : 'all'}/${placeOf(it)}`,
+      : `/${{ pj: 'activities/projects', vn: 'activities/venues', dd: 'services/appointments' }[it.id.slice(0, 2)] ?? 'activities/all'}/${placeOf(it)}`,
   cancelled: meetingPath,
   proposalAnswered: meetingPath,
   enteredLate: (it) => `/minutes/${it.id}`,

@@ -30,6 +30,7 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   suggestion: '/me/suggestions',
   term: '/org/offices',
   transfer: '/org/transfers',
+  venue: '/activities/venues',
 }
 const PAGES: Partial<Record<MatterView['kind'], (id: string) => string>> = {
   assessment: (id) => `/org/assessment/${id}`,

@@ -201,6 +201,12 @@ const words: typeof zh = {
       one: '“{title}” has no progress: decide whether it is free again',
     },
   },
+  venue: {
+    one: 'A request for {title} needs your approval',
+    many: '{n} requests for venues need your approval',
+    act: 'Decide',
+    line: '',
+  },
   stint: {
     one: 'A stint needs your confirmation',
     many: '{n} stints need your confirmation',

@@ -163,6 +163,12 @@ export default {
       one: '项目“{title}”没有进展，等你决定',
     },
   },
+  venue: {
+    one: '{title}有一个预订等你审批',
+    many: '{n} 个场地预订等你审批',
+    act: '审批',
+    line: '',
+  },
   stint: {
     one: '一次志愿服务等你确认',
     many: '{n} 次志愿服务等你确认',
