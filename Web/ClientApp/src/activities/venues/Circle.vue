@@ -1,0 +1,118 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import Pending from '@/member/training/Pending.vue'
+import { get, post } from '@/shared/api/http'
+import type { CircleUnit, Coordinates } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useList } from '@/shared/pages/useList'
+import TextField from '../TextField.vue'
+import PositionFields from './PositionFields.vue'
+import { useVenueWords } from './useVenueWords'
+
+/** 十五分钟党群服务圈 of a node and all below it. */
+const props = defineProps<{ node: string }>()
+const { t, count, date } = useFormat()
+const { distance } = useVenueWords()
+const { word, items, refusal, load } = useList(
+  async (q) => ({ items: [await get('/api/nodes/{id}/circle', { id: props.node, q })] }),
+  [() => props.node],
+)
+const data = computed(() => items.value?.[0])
+const place = ref<{ id: string; name: string; address: string; position: Partial<Coordinates> }>()
+const policy = reactive({ open: false, metres: 1000, source: '' })
+
+function edit({ id, name, address, position }: CircleUnit) {
+  place.value = { id, name, address: address ?? '', position: { ...position } }
+}
+async function savePlace(requestId: string) {
+  const { id, address, position } = place.value!
+  await post(
+    '/api/nodes/{id}/registered-place',
+    { requestId, address, position: position as Coordinates },
+    { id },
+  )
+  place.value = undefined
+  await load()
+}
+async function savePolicy(requestId: string) {
+  const { metres, source } = policy
+  const version = data.value!.policies.length
+  await post('/api/circle-policy', { requestId, version, metres, source }).finally(load)
+  policy.open = false
+}
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <RouterLink class="link small" to="/activities/venues">{{ t('venues.all') }}</RouterLink>
+    <h1>{{ t('venues.circle.title') }}</h1>
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <template v-else>
+      <section class="card stack" data-testid="circle-figures">
+        <p v-for="it in ['outside', 'inside', 'unknown'] as const" :key="it" class="spread">
+          {{ t(`venues.circle.${it}`) }}<span class="figure">{{ count(data[it]) }}</span>
+        </p>
+        <p class="small quiet">{{ t('venues.circle.rule', { n: count(data.metres) }) }}</p>
+        <p v-for="it in data.policies" :key="it.version" class="small quiet">
+          {{ t('venues.circle.version', { day: date(it.day), n: count(it.metres) }) }} · {{ it.source }}
+        </p>
+        <p v-if="data.setsPolicy">
+          <button type="button" class="button slim" @click="policy.open = true">
+            {{ t('venues.circle.change') }}
+          </button>
+        </p>
+      </section>
+      <input
+        v-model="word"
+        class="input"
+        type="search"
+        :placeholder="t('venues.circle.search')"
+        :aria-label="t('venues.circle.search')"
+      />
+      <ul v-if="data.units.length" class="card list">
+        <li v-for="it in data.units" :key="it.id">
+          <p class="spread">
+            <b>{{ it.name }}</b>
+            <span v-if="it.isOutside" class="tag ink">{{ t('venues.circle.isOutside') }}</span>
+          </p>
+          <p class="small quiet">
+            {{ t('venues.circle.members', { n: it.members }) }} ·
+            {{ it.address ?? t('venues.circle.noPlace') }}
+          </p>
+          <p v-if="it.nearest" class="small quiet">
+            {{ t('venues.nearest', { name: it.nearest.name, far: distance(it.nearest.metres) }) }}
+          </p>
+          <button type="button" class="button slim soft" @click="edit(it)">
+            {{ t('venues.circle.place') }}
+          </button>
+        </li>
+      </ul>
+    </template>
+    <FormSheet
+      v-if="place"
+      :title="place.name"
+      :confirm="t('act.save')"
+      testid="place-save"
+      :run="savePlace"
+      @close="place = undefined"
+    >
+      <TextField v-model="place.address" :label="t('venues.circle.address')" />
+      <PositionFields v-model="place.position" />
+    </FormSheet>
+    <FormSheet
+      v-if="policy.open"
+      :title="t('venues.circle.change')"
+      :confirm="t('act.save')"
+      testid="circle-save"
+      :run="savePolicy"
+      @close="policy.open = false"
+    >
+      <label class="field"
+        ><span>{{ t('venues.circle.metres') }}</span
+        ><input v-model.number="policy.metres" class="input" type="number" min="100" max="10000" required
+      /></label>
+      <TextField v-model="policy.source" :label="t('venues.circle.source')" />
+    </FormSheet>
+  </div>
+</template>

@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import { post } from '@/shared/api/http'
+import type { Coordinates, HostUnit, VenuePlan, VenueView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import Hours from '../Hours.vue'
+import TextField from '../TextField.vue'
+import UnitSelect from '../UnitSelect.vue'
+import PositionFields from './PositionFields.vue'
+
+/** Adds a venue to one of the units, or changes one. */
+const props = defineProps<{ units?: HostUnit[]; venue?: VenueView }>()
+const emit = defineEmits<{ close: [] }>()
+const { t } = useFormat()
+const router = useRouter()
+const { venue } = { ...props }
+const node = ref(props.units?.[0]?.id ?? '')
+const position = ref<Partial<Coordinates>>({ ...venue?.plan.position })
+const form = reactive<Omit<VenuePlan, 'position'>>({
+  kind: 'station',
+  name: '',
+  address: '',
+  phone: '',
+  seats: 20,
+  opens: 9 * 60,
+  closes: 18 * 60,
+  daysOff: false,
+  approves: true,
+  ...venue?.plan,
+})
+
+async function send(requestId: string) {
+  const plan = { ...form, position: position.value as Coordinates }
+  if (venue) {
+    await post('/api/venues/{id}', { requestId, version: venue.version, plan }, { id: venue.id })
+    return emit('close')
+  }
+  const { id } = await post('/api/venues', { requestId, node: node.value, plan })
+  await router.push(`/activities/venues/${id}`)
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t(venue ? 'venues.change' : 'venues.add')"
+    :confirm="t('act.save')"
+    testid="venue-save"
+    :run="send"
+    @close="emit('close')"
+  >
+    <UnitSelect v-if="units" v-model="node" :label="t('venues.fields.node')" :units="units" />
+    <TextField v-model="form.name" :label="t('venues.fields.name')" />
+    <div class="choices">
+      <label v-for="it in ['centre', 'station']" :key="it" class="choice"
+        ><input v-model="form.kind" type="radio" name="kind" :value="it" /><span>{{
+          t(`venues.kinds.${it}`)
+        }}</span></label
+      >
+    </div>
+    <TextField v-model="form.address" :label="t('venues.fields.address')" />
+    <PositionFields v-model="position" />
+    <TextField v-model="form.phone" :label="t('venues.fields.phone')" optional />
+    <label class="field"
+      ><span>{{ t('venues.fields.seats') }}</span
+      ><input v-model.number="form.seats" class="input" type="number" min="0" max="10000" required
+    /></label>
+    <Hours
+      v-model:from="form.opens"
+      v-model:to="form.closes"
+      :labels="[t('venues.fields.opens'), t('venues.fields.closes')]"
+    />
+    <div class="choices">
+      <label v-for="it in ['daysOff', 'approves'] as const" :key="it" class="choice"
+        ><input v-model="form[it]" type="checkbox" /><span>{{ t(`venues.fields.${it}`) }}</span></label
+      >
+    </div>
+  </FormSheet>
+</template>

@@ -1,0 +1,101 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Pending from '@/member/training/Pending.vue'
+import { useAction, useResource } from '@/member/training/requests'
+import { get, post } from '@/shared/api/http'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { clockOfMinutes } from '../minutes'
+import { useOpenPage } from '../useOpenPage'
+import Bookings from './Bookings.vue'
+import BookSheet from './BookSheet.vue'
+import CloseSheet from './CloseSheet.vue'
+import PlanSheet from './PlanSheet.vue'
+import { useVenueWords } from './useVenueWords'
+
+const props = defineProps<{ id: string }>()
+const { t, day } = useFormat()
+const { when, distance } = useVenueWords()
+const { data, refusal, load } = useResource(() => get('/api/venues/{id}', { id: props.id }), [() => props.id])
+useOpenPage(['venue'], load, () => props.id)
+const { act, fault } = useAction(load)
+const sheet = ref<'book' | 'change' | 'close'>()
+const reopen = () =>
+  act((requestId) => post('/api/venues/{id}/close', { requestId, forGood: false }, { id: props.id }))
+
+const facts = computed(() => {
+  const { kind, seats, opens, closes, daysOff, approves } = data.value!.plan
+  const hours = `${clockOfMinutes(opens)}–${clockOfMinutes(closes)}`
+  return [
+    t(`venues.kinds.${kind}`),
+    t(daysOff ? 'venues.everyDay' : 'venues.workingDays', { hours }),
+    seats && t('venues.seats', { n: seats }),
+    approves && t('venues.fields.approves'),
+  ].filter(Boolean)
+})
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <RouterLink class="link small" to="/activities/venues">{{ t('venues.all') }}</RouterLink>
+    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <template v-else>
+      <h1>{{ data.plan.name }}</h1>
+      <section v-if="data.closure" class="card stack" data-testid="venue-closed">
+        <p>
+          {{
+            t(data.closure.until ? 'venues.closedBetween' : 'venues.closedFrom', {
+              from: day(data.closure.from),
+              until: day((data.closure.until ?? 1) - 1),
+              why: data.closure.reason,
+            })
+          }}
+        </p>
+        <p v-if="data.closure.nearest">
+          <RouterLink class="link" :to="`/activities/venues/${data.closure.nearest.id}`">{{
+            t('venues.nearest', {
+              name: data.closure.nearest.name,
+              far: distance(data.closure.nearest.metres),
+            })
+          }}</RouterLink>
+        </p>
+      </section>
+      <section class="card stack">
+        <p>
+          {{ data.plan.address }}
+          <a v-if="data.plan.phone" class="link" :href="`tel:${data.plan.phone}`">{{ data.plan.phone }}</a>
+        </p>
+        <p class="small quiet">{{ facts.join(' · ') }}</p>
+        <p class="small quiet">{{ t('venues.keptBy', { name: data.nodeName }) }}</p>
+        <button type="button" class="button primary" data-testid="venue-book" @click="sheet = 'book'">
+          {{ t('venues.book') }}
+        </button>
+        <RefusalNote :refusal="fault" />
+        <p v-if="data.keeps" class="row">
+          <button type="button" class="button slim" @click="sheet = 'change'">
+            {{ t('venues.change') }}
+          </button>
+          <button v-if="data.closure" type="button" class="button slim" @click="reopen">
+            {{ t('venues.reopen') }}
+          </button>
+          <button type="button" class="button slim soft" data-testid="venue-close" @click="sheet = 'close'">
+            {{ t('venues.close.title') }}
+          </button>
+        </p>
+      </section>
+      <Bookings v-if="data.bookings.length" :bookings="data.bookings" :reload="load" />
+      <section class="card stack" data-testid="venue-taken">
+        <h2>{{ t('venues.taken') }}</h2>
+        <p v-if="!data.taken.length" class="quiet">{{ t('venues.allFree') }}</p>
+        <ul v-else class="list">
+          <li v-for="it in data.taken" :key="it.from" class="spread">
+            {{ when(it) }}<span v-if="it.isHeld" class="tag">{{ t('venues.states.held') }}</span>
+          </li>
+        </ul>
+      </section>
+      <BookSheet v-if="sheet === 'book'" :venue="data" :reload="load" @close="sheet = undefined" />
+      <PlanSheet v-if="sheet === 'change'" :venue="data" @close="sheet = undefined" />
+      <CloseSheet v-if="sheet === 'close'" :id="id" @close="sheet = undefined" />
+    </template>
+  </div>
+</template>

@@ -1,0 +1,21 @@
+import type { RouteRecordRaw } from 'vue-router'
+
+export default [
+  {
+    path: '/activities/venues',
+    component: () => import('./Venues.vue'),
+    meta: { tab: { order: 2, zh: '场地', en: 'Venues' }, words: ['activity'] },
+  },
+  {
+    path: '/activities/venues/:id',
+    component: () => import('./Venue.vue'),
+    props: true,
+    meta: { words: ['activity'] },
+  },
+  {
+    path: '/activities/circle/:node',
+    component: () => import('./Circle.vue'),
+    props: true,
+    meta: { words: ['activity'] },
+  },
+] satisfies RouteRecordRaw[]
