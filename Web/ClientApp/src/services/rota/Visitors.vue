@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { useAction } from '@/member/training/requests'
+import type { BoardDay } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import type { Door } from './door'
+
+/** Who comes on a day. Every reading is on record, so it is read again only when their number changes. */
+const props = defineProps<{ day: BoardDay; door: Door }>()
+const { t, clock } = useFormat()
+const { data, refusal, load } = useLoaded(() => props.door.visitors(props.day.id))
+watch(() => props.day.booked, load)
+const { act, fault } = useAction(load)
+const enter = (id: string, missed: boolean) =>
+  act((requestId) => props.door.noShow(id, { requestId, missed }))
+</script>
+
+<template>
+  <div class="stack" data-testid="visitors">
+    <RefusalNote :refusal="fault ?? refusal" />
+    <ul class="list">
+      <li v-for="it in data?.visitors" :key="it.id" class="spread">
+        <div>
+          {{ clock(it.at) }} {{ it.name }}
+          <span v-if="it.state !== 'booked'" class="tag">{{
+            t(it.isDisputed ? 'rota.disputed' : `rota.states.${it.state}`)
+          }}</span>
+          <p class="small quiet">
+            {{
+              [it.service, it.papers && t('rota.ready', { n: it.ready, of: it.papers })]
+                .filter(Boolean)
+                .join(' · ')
+            }}
+          </p>
+        </div>
+        <button
+          v-if="it.state === 'noShow' || (it.state === 'booked' && it.isToday)"
+          type="button"
+          class="button slim soft"
+          data-testid="no-show"
+          @click="enter(it.id, it.state === 'booked')"
+        >
+          {{ t(it.state === 'booked' ? 'rota.enter' : 'rota.takeBack') }}
+        </button>
+      </li>
+    </ul>
+    <p v-if="data?.withheld" class="small quiet">{{ t('rota.withheld', { n: data.withheld }) }}</p>
+  </div>
+</template>
+
+<style scoped>
+.button {
+  flex: none;
+}
+</style>
