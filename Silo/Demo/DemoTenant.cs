@@ -67,6 +67,7 @@ internal static class DemoTenant
         await DemoDisclosures.FileAsync(database, plan, [.. signIns.TakeLast(2).Select(signIn => plan.Members.First(member => member.Number == signIn.Number))]);
         await DemoOutreach.RecordAsync(database, plan, enterprises, plan.Members.First(member => member.Number == signIns[2].Number), TimeProvider.System.GetUtcNow());
         await new DemoAssessments(plan, plan.Nodes.First(node => node.Id == registered.Node), TimeProvider.System.GetUtcNow()).RecordAsync(database);
+        await new DemoBookings(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);
         await GivePhonesAsync(database);
         return signIns;
     }
