@@ -17,6 +17,7 @@ using Bench.Province;
 using Bench.Reconnect;
 using Bench.Scroll;
 using Bench.Search;
+using Bench.Slots;
 using Bench.Soak;
 using Bench.Study;
 using Bench.Summon;
@@ -30,5 +31,5 @@ return await new RootCommand("bench: load for the hub")
     BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
-    CasesCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
+    CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
 }.Parse(args).InvokeAsync();
