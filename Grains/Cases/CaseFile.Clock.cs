@@ -35,6 +35,10 @@ public sealed partial class CaseFile
         Add(CaseStep.Extend, reason, word: $"{by.Count}");
     }
 
+    /// <summary>What was owed so far is done, and the case runs on to a new deadline.</summary>
+    public void RunUntil(DateTimeOffset due) =>
+        Row = Row with { State = CaseState.Accepted, DueAt = due, LateAt = null, AnsweredAt = null, ClosesAt = null };
+
     /// <summary>Does the next thing that is due; null: nothing is.</summary>
     internal CaseStep? Tick()
     {

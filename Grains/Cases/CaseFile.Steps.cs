@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Grains.Rules;
+using Storage;
 
 namespace Grains.Cases;
 
@@ -11,7 +12,8 @@ public sealed record TakeCaseStep(
     string? RequestId, [property: JsonRequired] CaseStep Step, [Optional] string? Text, [Optional] string? Readers, [Optional] string? Responsible, [Optional] WrittenAnswer? Answer);
 
 /// <summary>What an officer writes of a <see cref="CaseAnswer"/>.</summary>
-public sealed record WrittenAnswer([Optional] string? Outcome, string? Findings, string? Decision, string? Rule, string? Remedy);
+/// <param name="Day">For an outcome that promises something: within a year.</param>
+public sealed record WrittenAnswer([Optional] string? Outcome, string? Findings, string? Decision, string? Rule, string? Remedy, DateOnly? Day = null);
 
 /// <summary>The steps that every kind has: who may take which, and what it does.</summary>
 public sealed partial class CaseFile
@@ -136,11 +138,23 @@ public sealed partial class CaseFile
             return Rulebook.CaseAnswer;
         }
 
+        var today = _days.Calendar.DateOf(Now);
+        if (outcome == Terms.Promise && !(Row.State != CaseState.Closed && written.Day >= today && written.Day <= today.AddYears(1)))
+        {
+            return Rulebook.CasePromise;
+        }
+
         var officer = Officers.First(it => it.Member == By.Actor!.Member);
         _answers.Add(new CaseAnswer(Id, _answers.Count + 1, Now, outcome, findings, decision, rule, remedy, officer.Member, officer.Name, NameOf(officer.Node)));
         Resume();
         Row = Row.State == CaseState.Closed ? Row with { AnsweredAt = Now } : Row with { State = CaseState.Answered, AnsweredAt = Now, ClosesAt = _days.EndOf(Now, SilentDays) };
         Add(CaseStep.Answer, word: $"{_answers.Count}");
+        if (outcome == Terms.Promise)
+        {
+            RunUntil(_days.Calendar.At(written.Day!.Value.AddDays(1), TimeOnly.MinValue));
+            Note("promised", Readers.All, written.Day.Value.Text());
+        }
+
         return null;
     }
 

@@ -73,6 +73,9 @@ public sealed partial class CaseFile
     /// <param name="text">Has been through <see cref="Clean"/>, like every text that a kind hands in.</param>
     public void Note(string word, string readers, string text = "") => Add(CaseStep.Own, text, readers, word);
 
+    /// <summary>The steps of the kind's own that have this word.</summary>
+    public CaseEntry[] Noted(string word) => [.. _entries.Where(it => it.Step == CaseStep.Own && it.Word == word)];
+
     /// <summary>Gives a party a part with a clock of its own. Parts run side by side, and a settled one can be assigned again.</summary>
     /// <param name="text">Written for that party alone.</param>
     public void Assign(CaseParty party, Limit limit, string text = "")

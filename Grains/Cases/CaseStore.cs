@@ -36,12 +36,21 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             select file, version, at, outcome, findings, decision, rule, remedy, officer, officer_name, node_name from case_answer where file in {ids} order by file, version
             """, cancellation)).ToLookup(static it => it.File);
         var lines = await CaseLines.Read(database, rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }), now, cancellation);
-        return
+        List<CaseFile> files =
         [
             .. ids.Where(rows.ContainsKey)
                 .Select(id => new CaseFile(new StoredCase(rows[id], [.. parties[id]], [.. entries[id]], [.. answers[id]]), lines, this[rows[id].Kind].Terms, days, by, now))
                 .Where(static it => it.IsVisible),
         ];
+        foreach (var followed in files.FindAll(static it => it.Me?.Role == PartyRole.Follower))
+        {
+            if (await this[followed.Row.Kind].Hides(followed))
+            {
+                files.Remove(followed);
+            }
+        }
+
+        return [.. files];
     }
 
     /// <summary>A case that is not stored yet, on its desk; null: there is none for it.</summary>

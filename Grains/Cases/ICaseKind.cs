@@ -26,6 +26,9 @@ public interface ICaseKind
     /// kind may go on in the file, add statements to the commit, or refuse what a person asked for.
     /// </summary>
     Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(new Changes());
+
+    /// <summary>Whether the caller, who follows the case, has lost the right to read it.</summary>
+    Task<bool> Hides(CaseFile file) => Task.FromResult(false);
 }
 
 /// <summary>In what the cases of one kind differ from others.</summary>
@@ -43,6 +46,9 @@ public sealed record CaseTerms(Role[] Roles)
 
     /// <summary>An answer comes to one of these. They are stored, and the client has words for them. None: it is text alone.</summary>
     public string[] Outcomes { get; init; } = [];
+
+    /// <summary>The outcome that promises something by a day. The case stays on the desk, with that day as its deadline.</summary>
+    public string? Promise { get; init; }
 
     /// <summary>Steps of the engine that nobody can ask for in this kind.</summary>
     public CaseStep[] Without { get; init; } = [];

@@ -232,6 +232,8 @@ public static class Rulebook
 
     // Suggestions
     public static readonly Refusal SuggestionExists = new("suggestion.exists", "这条消息已经转为建议了。", "This message is already a suggestion.");
+    public static readonly Refusal SuggestionMerge = new("suggestion.merge", "只能并入同一承办方还在办的、更早提出的建议。", "It can be merged only into an earlier suggestion that is still open at the same desk.");
+    public static readonly Refusal SuggestionShared = new("suggestion.shared", "这条建议已和别人的合并，不能由一个人撤回。", "This suggestion has been merged with somebody else's, so one author can't withdraw it.");
     public static readonly Refusal SuggestionOwner = new("suggestion.owner", "请从名单里选一位负责人。", "Choose an owner from the list.", 400);
     public static readonly Refusal SuggestionText = new("suggestion.text", "请用文字写明你的建议，最多 500 个字。", "Describe your suggestion in up to 500 characters.", 400);
     public static readonly Refusal SuggestionsOpen = new("suggestion.open", "你有 10 条建议还在等答复，请稍后再提。", "Ten of your suggestions are waiting for an answer. Please send the next one later.");
@@ -732,6 +734,20 @@ public static class Rulebook
     // The service desk
 
     // Mediation, the forum and secretaries who help each other
+    public static readonly Refusal CasePromise = new("case.promise", "请写明哪天前办好，最晚在一年以内。已办结的事不能再定期限。", "Say by which day it will be done, within a year. A closed case gets no new date.", 400);
+    public static readonly Refusal AccordChanged = new("accord.changed", "文本已有新的一版，请看过再确认。", "There is a newer version. Read it before you accept.");
+    public static readonly Refusal AccordFull = new("accord.full", "已经有 50 版，不能再改了。", "There are 50 versions already, which is the limit.");
+    public static readonly Refusal MediationSides = new("mediation.sides", "请写明双方是谁，并选择由谁调解。争议发生的日期不能晚于今天。", "Name both sides and choose who mediates. The dispute can't have begun after today.", 400);
+    public static readonly Refusal MediationSideOnly = new("mediation.side-only", "这一步只能由当事人自己来做。", "Only a side can take this step.", 403);
+    public static readonly Refusal MediationNames = new("mediation.names", "用人单位会看到这段话，而劳动者还没有同意告知姓名。请去掉姓名。", "The employer would read this, and the worker hasn't agreed to be named. Leave the name out.", 400);
+    public static readonly Refusal MediationInvite = new("mediation.invite", "请从名单里选一位，或改用查询码。已用账号参加的一方不能更换。", "Choose somebody from the list, or give a code. A side that takes part by account can't be replaced.", 400);
+    public static readonly Refusal MediationVisit = new("mediation.visit", "请写明走访了谁、日期（不晚于今天）和情况。最多记 100 次。", "Say who was visited, on which day up to today, and what came of it. A case can have 100 visits.", 400);
+    public static readonly Refusal MediationDates = new("mediation.dates", "最多 12 个日期，都在今天起五年内；每个写明要做的事，最多 100 个字。", "Give up to 12 dates within five years from today, each with what is due in at most 100 characters.", 400);
+    public static readonly Refusal TopicText = new("topic.text", "请填写标题（100 字以内）和内容（4000 字以内）。", "Write a title of up to 100 characters and a text of up to 4,000.", 400);
+    public static readonly Refusal TopicsToday = new("topic.too-many", "24 小时内最多发起 5 个话题，请稍后再发。", "You can open 5 topics in 24 hours. Please try again later.");
+    public static readonly Refusal PeerSecretaryOnly = new("peer.secretary-only", "只有书记可以参加。", "Only secretaries can take part.", 403);
+    public static readonly Refusal PeerCardFields = new("peer.card", "请写明层级和行业。能提供的和需要的各最多 5 项，每项不超过 30 个字。", "Give your level and industry, and up to 5 offers and 5 needs of at most 30 characters each.", 400);
+    public static readonly Refusal PeerCardFirst = new("peer.card-first", "请先填好自己的名片。", "Fill in your own card first.");
 
     // Duty, appointments and venues
     public static readonly Refusal VenuePlan = new("venue.plan", "请填写名称、地址（各不超过 60 个字）、开放时间和正确的经纬度。", "Fill in a name and an address of at most 60 characters each, the hours, and a valid latitude and longitude.", 400);
