@@ -1,4 +1,3 @@
-using Grains.Appeals;
 using Grains.Audit;
 using Grains.Cases;
 using Grains.Commands;
@@ -50,7 +49,7 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>The engine as a hub with this calendar starts it, with a kind that adds nothing.</summary>
     private void Start(WorkingDays days)
     {
-        var store = new CaseStore(hub.Database, [new PlainKind(), Get<AppealKind>()], days);
+        var store = new CaseStore(hub.Database, [new PlainKind(), .. Get<IEnumerable<ICaseKind>>().Where(static it => it.Kind != CaseKind.Service)], days);
         _cases = ActivatorUtilities.CreateInstance<CaseService>(hub.Services, store);
         _desk = ActivatorUtilities.CreateInstance<CaseDesk>(hub.Services, store);
         _clock = ActivatorUtilities.CreateInstance<CaseClock>(hub.Services, store);
