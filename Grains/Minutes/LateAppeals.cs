@@ -1,8 +1,10 @@
 using Grains.Clock;
+using Grains.Forum;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Offices;
 using Grains.Rules;
+using Grains.Study;
 using Grains.Time;
 using Storage;
 
@@ -11,9 +13,9 @@ namespace Grains.Minutes;
 /// <summary>An appeal that nobody has decided within three working days goes to the level above.</summary>
 public sealed class LateAppeals(HubDatabase database, OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource
 {
-    private const int Days = 3;
+    internal const int Days = 3;
 
-    private static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
+    internal static readonly Actor Hub = new("hub", "", Category.Guest, Relation.Unknown, "", "", []);
 
 
     public DateTimeOffset DueAt(DateTimeOffset appealed) => workingDays.EndOf(appealed, Days);
@@ -21,12 +23,15 @@ public sealed class LateAppeals(HubDatabase database, OfficeService offices, Wor
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         var waiting = await database.Query<(string Gathering, long Seq, string Member, DateTimeOffset At, string Path)>($"""
-            select a.gathering, a.seq, a.member, a.at, g.node_path from appeal a join gathering g on g.id = a.gathering
-            where a.restored is null and a.escalated = 0 and a.at < {now.AddDays(-Days)} and g.node_path like '/%/%/'
+            select a.gathering, a.seq, a.member, a.at, coalesce(g.node_path, n.path)
+            from appeal a left join gathering g on g.id = a.gathering left join forum_topic t on t.id = a.gathering left join node n on n.id = t.node
+            where a.restored is null and a.escalated = 0 and a.at < {now.AddDays(-Days)} and coalesce(g.node_path, n.path) like '/%/%/'
             """, cancellation);
         foreach (var appeal in waiting.Where(it => DueAt(it.At) <= now))
         {
-            await grains.GetGrain<IGatheringGrain>(appeal.Gathering).Submit(node: "", [new EscalateAppeal(Hub, appeal.Seq)]);
+            RoomCommand[] escalate = [new EscalateAppeal(Hub, appeal.Seq)];
+            await (Topic.Is(appeal.Gathering)
+                ? grains.GetGrain<IReflectionsGrain>(appeal.Gathering).Submit(node: "", escalate) : grains.GetGrain<IGatheringGrain>(appeal.Gathering).Submit(node: "", escalate));
             var line = KeeperLine.Of(appeal.Path);
             foreach (var officer in KeeperLine.Nearest(line, true, await offices.Keepers([.. line], now, cancellation), appeal.Member))
             {

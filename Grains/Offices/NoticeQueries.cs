@@ -78,7 +78,10 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
                 union all
                 select i.id, t.title, i.node, n.name, r.hidden
                 from reflection r join study_item i on i.id = r.item join study_text t on t.item = i.id and t.version = i.version join node n on n.id = i.node
-                where r.member = {member} and r.hidden is not null and i.withdrawn_at is null) w
+                where r.member = {member} and r.hidden is not null and i.withdrawn_at is null
+                union all
+                select t.id, t.title, t.node, n.name, r.hidden from reflection r join forum_topic t on t.id = r.item join node n on n.id = t.node
+                where r.member = {member} and r.hidden is not null) w
             join message h on h.gathering = w.gathering and h.seq = w.seq and h.author <> {member}
             left join appeal a on a.gathering = h.gathering and a.seq = h.target
             where h.at > {since} or a.decided_at > {since}
@@ -100,7 +103,8 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
                         (select f.target_name from transfer f where f.id = i.place and f.member = i.member),
                         ({CensusService.Waiting(now)}))
                     when {PersonalCall.IsHidden} then null
-                    else coalesce(g.topic, (select n.name from chat c join node n on n.id = c.node where c.id = i.place and {PersonalCall.TakesPart}))
+                    else coalesce(g.topic, (select n.name from chat c join node n on n.id = c.node where c.id = i.place and {PersonalCall.TakesPart}),
+                        (select f.title from forum_topic f join reflection r on r.item = f.id and r.seq = 1 where f.id = i.place and r.gone is null))
                 end as title, g.opens_at, g.summoned_at,
                 m.body, case when t.author = i.member then 1 else 0 end as answers
             from inbox i

@@ -310,7 +310,7 @@ public sealed class Readership(
         var rows = await database.Query<(string Item, long Seq, DateTimeOffset At, string Body)>($"""
             select r.item, r.seq, r.at, m.body
             from reflection p join reflection r on r.item = p.item and r.parent = p.seq join message m on m.gathering = r.item and m.seq = r.seq
-            where p.member = {by.Member} and p.at > {now - Answerable} and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
+            where p.member = {by.Member} and substr(p.item, 1, 2) = 's-' and p.at > {now - Answerable} and r.member <> {by.Member} and r.gone is null and r.at > {now - Fresh}
             order by r.at desc, r.item, r.seq limit {RepliesMost}
             """, cancellation);
         var replies = new List<StudyReply>();

@@ -1,3 +1,5 @@
+using Grains.Cases;
+using Grains.Forum;
 using Grains.Gatherings;
 using Grains.Inbox;
 using Grains.Points;
@@ -55,11 +57,15 @@ internal sealed class ReflectionThread : ITalk
             return new RoomAnswer(null, taken, draft.At, post.ClientId, Worth: _worths.GetValueOrDefault(taken, Worth.Nothing));
         }
 
+        // In a topic everything is a reply, in writing, and earns nothing.
+        var isTopic = Topic.Is(Id);
+        post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
-        var refusal = post.Picture is not null || (post.Clip is not null && text.Length > 0) ? Rulebook.Invalid
+        var refusal = post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
             : post.Clip is { Kind: not ClipKind.Voice } ? Rulebook.PostClip
             : text.Length == 0 && post.Clip is null ? Rulebook.PostEmpty
-            : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? Rulebook.CaseText
+            : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : Posting.AskTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)
         {
@@ -67,7 +73,7 @@ internal sealed class ReflectionThread : ITalk
         }
 
         var pairs = PairSet.Of(text);
-        var worth = ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
+        var worth = isTopic ? Worth.Nothing : ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
         var entry = new Entry(draft.NextSeq, EntryKind.Message, draft.At, post.By.Member, post.By.Name, post.ClientId, post.ReplyTo, Text: text, Clip: post.Clip);
         _worths[entry.Seq] = worth;
         Write(draft, entry);
@@ -75,6 +81,11 @@ internal sealed class ReflectionThread : ITalk
         if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.By.Member)
         {
             draft.Add(new PersonalCall(entry.Seq, post.By.Member, draft.At, answered));
+        }
+
+        if (isTopic)
+        {
+            draft.Add(new TopicReplied(draft.At));
         }
 
         own.Texts.Add(pairs);

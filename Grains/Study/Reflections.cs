@@ -7,8 +7,8 @@ using Storage.Queries;
 
 namespace Grains.Study;
 
-/// <summary>Reads the threads below items, for who may read the item.</summary>
-public sealed class Reflections(HubDatabase database, Readership readers) : IFeature, IDesk
+/// <summary>Reads the threads below items and those of the forum, for who may read them.</summary>
+public sealed class Reflections(HubDatabase database, ThreadDoors doors) : IFeature, IDesk
 {
     private const int RootsMost = 20;
     /// <summary>Answers that come with what they answer; the others are asked for.</summary>
@@ -19,7 +19,7 @@ public sealed class Reflections(HubDatabase database, Readership readers) : IFea
     /// <param name="root">Only what was answered to this one, after <paramref name="after"/>.</param>
     public async Task<ReflectionPage?> Page(Actor by, string item, long? before = null, long? root = null, long after = 0, CancellationToken cancellation = default)
     {
-        if (await readers.Enter(by, item) is not { } door)
+        if (await doors.Enter(by, item) is not { } door)
         {
             return null;
         }
@@ -39,7 +39,7 @@ public sealed class Reflections(HubDatabase database, Readership readers) : IFea
     }
 
     /// <summary>Whether somebody judges what stands below an item; null: for them it is not there.</summary>
-    public async Task<bool?> Officer(Actor by, string item) => (await readers.Enter(by, item))?.Officer;
+    public async Task<bool?> Officer(Actor by, string item) => (await doors.Enter(by, item))?.Officer;
 
     /// <summary>How many there are below each of these items.</summary>
     public async Task<IReadOnlyDictionary<string, long>> Counts(string[] items, CancellationToken cancellation) =>
@@ -63,7 +63,7 @@ public sealed class Reflections(HubDatabase database, Readership readers) : IFea
     /// <summary>Whether somebody may hear a recording below an item: not after it was taken back, and a hidden one only who judges it.</summary>
     public async Task<bool> MayHear(Actor by, string item, string owner, string media, CancellationToken cancellation)
     {
-        if (await readers.Enter(by, item) is not { } door)
+        if (await doors.Enter(by, item) is not { } door)
         {
             return false;
         }

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Forum;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Members;
@@ -11,7 +12,7 @@ using Storage.Journal;
 
 namespace Grains.Study;
 
-/// <summary>Decides in the thread below an item, one batch after the other. Key: the item's id.</summary>
+/// <summary>Decides in the thread below an item or in a topic of the forum, one batch after the other. Key: its id.</summary>
 [Alias("reflections")]
 public interface IReflectionsGrain : IGrainWithStringKey
 {
@@ -25,7 +26,7 @@ public interface IReflectionsGrain : IGrainWithStringKey
 /// is not known to be done the activation drops itself, and the next call loads what the database holds.
 /// </summary>
 internal sealed partial class ReflectionsGrain(
-    IGatheringStore store, HubDatabase database, Readership readers, IJournal journal, TimeProvider clock, IOptions<RoomOptions> options, ILogger<ReflectionsGrain> log)
+    IGatheringStore store, HubDatabase database, ThreadDoors threads, IJournal journal, TimeProvider clock, IOptions<RoomOptions> options, ILogger<ReflectionsGrain> log)
     : Grain, IReflectionsGrain
 {
     private const int ReplayPage = 1_000;
@@ -42,10 +43,10 @@ internal sealed partial class ReflectionsGrain(
             return Array.ConvertAll(commands, static _ => new RoomAnswer(Rulebook.Overtaken));
         }
 
-        var doors = new Dictionary<string, ItemDoor?>(StringComparer.Ordinal);
+        var doors = new Dictionary<string, ThreadDoor?>(StringComparer.Ordinal);
         foreach (var by in commands.Select(static command => command.By).DistinctBy(static by => by.Member))
         {
-            doors[by.Member] = await readers.Enter(by, Id);
+            doors[by.Member] = await threads.Enter(by, Id);
         }
 
         if (doors.Values.FirstOrDefault(static door => door is not null) is not { } item)
@@ -53,9 +54,9 @@ internal sealed partial class ReflectionsGrain(
             return Array.ConvertAll(commands, static _ => new RoomAnswer(Rulebook.NotFound));
         }
 
-        if (_article.Version != item.Text.Version)
+        if (item.Article is { } article && _article.Version != article.Version)
         {
-            _article = (item.Text.Version, PairSet.Of($"{item.Text.Title}\n{Prose.Plain(item.Text.Body)}"));
+            _article = (article.Version, PairSet.Of($"{article.Title}\n{Prose.Plain(article.Body)}"));
         }
 
         var thread = _thread ??= await Load();
@@ -67,7 +68,7 @@ internal sealed partial class ReflectionsGrain(
             ? Array.ConvertAll(answers, answer => answer.Refusal is null ? new RoomAnswer(refusal, ClientId: answer.ClientId) : answer)
             : answers;
 
-        RoomAnswer Decide(RoomCommand command, ItemDoor door) => command switch
+        RoomAnswer Decide(RoomCommand command, ThreadDoor door) => command switch
         {
             IOrder when !door.Officer => new RoomAnswer(Rulebook.OfficerOnly),
             Post post => thread.Say(post, _article.Pairs, own[post.By.Member], door.Officer, draft),
@@ -76,6 +77,9 @@ internal sealed partial class ReflectionsGrain(
             Hide hide => thread.Moderation.Hide(hide, draft),
             DismissFlags dismiss => thread.Moderation.Dismiss(dismiss, draft),
             Appeal appeal => thread.Moderation.Appeal(appeal, draft),
+            EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
+            DecideAppeal decide when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, door.Path) is not null =>
+                new RoomAnswer(Rulebook.AppealAbove),
             DecideAppeal decide => thread.Moderation.Decide(decide, draft),
             _ => new RoomAnswer(Rulebook.Invalid),
         };
@@ -112,9 +116,9 @@ internal sealed partial class ReflectionsGrain(
         }
 
         var since = clock.Now() - ReflectionRules.Remembered;
-        var texts = (await database.Query<(string Member, string Body)>($"""
+        var texts = (Topic.Is(Id) ? [] : await database.Query<(string Member, string Body)>($"""
             select r.member, m.body from reflection r join message m on m.gathering = r.item and m.seq = r.seq
-            where r.member in {members} and r.at >= {since} and r.item <> {Id} and (r.gone is null or r.gone = {Gone.Hidden})
+            where r.member in {members} and r.at >= {since} and r.item <> {Id} and substr(r.item, 1, 2) = 's-' and (r.gone is null or r.gone = {Gone.Hidden})
             """)).ToLookup(static row => row.Member, static row => PairSet.Of(EntryBody.Read(row.Body).Text ?? ""));
         var counts = (await database.Query<(string Member, long Count)>($"select member, max(nth) as count from reflection where member in {members} group by member"))
             .ToDictionary(static row => row.Member, static row => row.Count);

@@ -295,8 +295,8 @@ public sealed class ActivityHub(
             return new Ack(Rulebook.Invalid, ClientId: clientId);
         }
 
-        // Below a study item whoever may read it is in.
-        if (inside && !StudyRules.IsItem(gathering) && me.Seats.Find(gathering) is null)
+        // Below a study item and in a topic, whoever may read it is in.
+        if (inside && !ThreadDoors.IsThread(gathering) && me.Seats.Find(gathering) is null)
         {
             return new Ack(Rulebook.NotInside, ClientId: clientId);
         }

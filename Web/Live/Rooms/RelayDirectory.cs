@@ -19,7 +19,7 @@ public sealed class RelayDirectory(RelayServices services, ILogger<CommandGate> 
 
     public CommandGate Gate(string gathering) =>
         _gates.GetOrAdd(gathering, static (id, s) => new CommandGate(
-            id, s.services.Node, StudyRules.IsItem(id) ? s.services.Grains.Reflections(id).Submit : s.services.Grains.Room(id).Submit, s.gateLogger), (services, gateLogger));
+            id, s.services.Node, ThreadDoors.IsThread(id) ? s.services.Grains.Reflections(id).Submit : s.services.Grains.Room(id).Submit, s.gateLogger), (services, gateLogger));
 
     /// <summary>The relay; null where no such gathering is live. Throws where the grain cannot be reached.</summary>
     public async Task<GatheringRelay?> Open(string gathering)
