@@ -48,7 +48,6 @@ public enum MatterKind
     Proposal,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>
     Study,
-    Suggestion,
     Term, Transfer,
     /// <summary>A request for a venue to approve.</summary>
     Venue,

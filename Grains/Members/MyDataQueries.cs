@@ -243,11 +243,15 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             left join lesson_share s on s.lesson = p.lesson and s.member = p.member left join node n on n.id = s.node
             where p.member = @Member order by l.at, s.at
             """),
-        new("suggestions", "建议", ["suggestion"], """
-            select text, at, state, due_at, answer, answered_at from suggestion where member = @Member order by at
+        new("suggestions", "建议", ["case_suggestion", "suggestion", "suggestion_follower"], """
+            select s.text, s.at, c.state, c.due_at, c.answered_at from case_suggestion s join case_file c on c.id = s.file where s.member = @Member order by s.at
             """),
-        new("followedSuggestions", "关注的建议", ["suggestion_follower"], """
-            select suggestion, at from suggestion_follower where member = @Member order by at
+        new("forum", "讨论", ["forum_topic"], """
+            select t.title, r.at, r.gone, m.body from reflection r join forum_topic t on t.id = r.item join message m on m.gathering = r.item and m.seq = r.seq
+            where r.member = @Member order by r.nth
+            """),
+        new("peerCard", "书记名片", ["peer_card"], """
+            select level, industry, offers, needs, at from peer_card where member = @Member
             """),
         new("cases", "诉求", ["case_file", "case_party", "case_appeal"], """
             select c.kind, c.subject, p.role, c.filed_at, c.state, c.ending, c.closed_at, a.kind as decision, a.state as decision_state

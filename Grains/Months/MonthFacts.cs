@@ -20,6 +20,9 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
     private const int EventsMost = 500;
     private const string Visit = "visit/";
 
+    /// <summary>The forum's topics that still stand. They count together with suggestions.</summary>
+    private static Sql Topics => $"forum_topic t join reflection o on o.item = t.id and o.seq = 1 and o.gone is null";
+
     /// <summary>Where these people took part in the month. People who were not Party members at the end of the month are left out, because nothing is filed about them.</summary>
     internal async Task<ILookup<string, MonthStay>> Stays(string[] members, Month month, CancellationToken cancellation)
     {
@@ -52,11 +55,12 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
                     where r.member = m.id and r.day >= {first} and r.day <= {until} and r.col is not null) as columns,
                 (select count(*) from reading r
                     where r.member = m.id and r.day >= {first} and r.day <= {until} and r.col is not null and r.counted = 1) as items,
-                (select count(*) from reflection f where f.member = m.id and f.at >= {from} and f.at < {to} and f.gone is null) as reflections,
+                (select count(*) from reflection f where f.member = m.id and f.at >= {from} and f.at < {to} and f.gone is null and substr(f.item, 1, 2) = 's-') as reflections,
                 (select count(*) from study_item i join study_text t on t.item = i.id and t.version = 1
                     where i.member = m.id and t.at >= {from} and t.at < {to}) as articles,
                 (select count(*) from lesson l where l.member = m.id and l.at >= {from} and l.at < {to} and l.withdrawn_at is null) as lessons,
-                (select count(*) from suggestion s where s.member = m.id and s.at >= {from} and s.at < {to}) as suggestions,
+                (select count(*) from case_suggestion s where s.member = m.id and s.at >= {from} and s.at < {to})
+                    + (select count(*) from {Topics} where t.member = m.id and t.at >= {from} and t.at < {to}) as suggestions,
                 (select count(*) {sessions} and {Speaks}) as spoke,
                 (select count(*) {sessions} and r.expected = 1) as expected,
                 (select count(*) {sessions} and r.expected = 1 and {Came}) as attended
@@ -94,7 +98,10 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
             where r.member = {member} and g.opened_at >= {from} and g.opened_at < {to} and {which}
             """;
         Sql lessons = $"select at, title, id as item, null as gathering from lesson where member = {member} and at >= {from} and at < {to} and withdrawn_at is null";
-        Sql suggestions = $"select at, text as title, null as item, null as gathering from suggestion where member = {member} and at >= {from} and at < {to}";
+        Sql suggestions = $"""
+            select at, text as title, null as item, null as gathering from case_suggestion where member = {member} and at >= {from} and at < {to}
+            union all select t.at, t.title, null, null from {Topics} where t.member = {member} and t.at >= {from} and t.at < {to}
+            """;
         return figure switch
         {
             MonthFigure.Days => database.Query<MonthEvent>($"""

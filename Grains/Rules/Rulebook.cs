@@ -235,10 +235,6 @@ public static class Rulebook
     public static readonly Refusal SuggestionMerge = new("suggestion.merge", "只能并入同一承办方还在办的、更早提出的建议。", "It can be merged only into an earlier suggestion that is still open at the same desk.");
     public static readonly Refusal SuggestionShared = new("suggestion.shared", "这条建议已和别人的合并，不能由一个人撤回。", "This suggestion has been merged with somebody else's, so one author can't withdraw it.");
     public static readonly Refusal SuggestionOwner = new("suggestion.owner", "请从名单里选一位负责人。", "Choose an owner from the list.", 400);
-    public static readonly Refusal SuggestionText = new("suggestion.text", "请用文字写明你的建议，最多 500 个字。", "Describe your suggestion in up to 500 characters.", 400);
-    public static readonly Refusal SuggestionsOpen = new("suggestion.open", "你有 10 条建议还在等答复，请稍后再提。", "Ten of your suggestions are waiting for an answer. Please send the next one later.");
-    public static readonly Refusal SuggestionAnswer = new("suggestion.answer", "请选择已办、限期办（一年以内）或不采纳（写明原因）；说明最多 500 个字。", "Answer with done, a date within a year, or no and a reason. The text can have up to 500 characters.", 400);
-    public static readonly Refusal SuggestionClosed = new("suggestion.closed", "这条建议已经办结。", "This suggestion already has its final answer.");
 
     // Consultations
     public static readonly Refusal ConsultationSubject = new("consultation.subject", "请填写要咨询的事，最多 100 个字。", "A question needs a subject, at most 100 characters.", 400);

@@ -48,7 +48,6 @@ internal static class DemoChat
 
     private const int GoodDeed = 11;
     private const int Notice = 14;
-    private const int Suggestion = 22;
 
     public static async Task TalkAsync(HubDatabase database, string node, IReadOnlyList<RosterMember> people, DateTimeOffset now)
     {
@@ -58,13 +57,7 @@ internal static class DemoChat
         {
             Writes = new Changes()
                 .Must($"insert into chat (id, node, epoch, head, fence, founded_at, alive_at) values ({chat}, {node}, 'demo', 0, 0, {from}, {from})")
-                .Must($"insert into chat_notice (chat, seq, until) values ({chat}, {Notice}, {until})")
-                .Must($"""
-                    insert into suggestion (id, chat, seq, member, text, at, owner, node, state, due_at, answer, answered_at)
-                    select 'j-demo000000000000000000', {chat}, {Suggestion}, {people[1].Id}, {Lines[Suggestion - 1].Text}, {now.AddHours(-6)}, member, node, 'Planned', {now.AddDays(12)},
-                        '物业同意装在东门雨棚下，已经约了电工。', {now.AddHours(-2)}
-                    from office where node = {people[1].Node} and role = 'Secretary' and ended_at is null
-                    """).Writes,
+                .Must($"insert into chat_notice (chat, seq, until) values ({chat}, {Notice}, {until})").Writes,
         });
         var (entries, reactions, counters) = (new List<Entry>(), new List<ReactionFact>(), new List<ReactionCount>());
         foreach (var (index, (ago, who, text, likes, to)) in Lines.Index())

@@ -18,7 +18,7 @@ public static class Rehearsals
     {
         var (method, path) = (row.Split(' ')[0], row.Split(' ')[1]);
         var verb = method != "ANY" ? new HttpMethod(method) : HttpMethod.Get;
-        var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Cases.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
+        var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Cases.Target(path) ?? scene.Talk.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
             ?? ContactScene.Target(path) ?? path switch
         {
             "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : Grains.Accounts.SessionToken.IdOf(token), StringComparison.Ordinal),
@@ -58,7 +58,7 @@ public static class Rehearsals
             return Pictures.Upload(scene.Gathering, Pictures.Png(8, 8));
         }
 
-        var body = AssessmentScene.Body(row) ?? OrganisationScene.Body(row) ?? ElectionScene.Body(row) ?? CaseScene.Body(row) ?? scene.Lessons.Body(row) ?? RecordsScene.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row)
+        var body = AssessmentScene.Body(row) ?? OrganisationScene.Body(row) ?? ElectionScene.Body(row) ?? CaseScene.Body(row) ?? TalkScene.Body(row) ?? LessonScene.Body(row) ?? RecordsScene.Body(row) ?? scene.Training.Body(row) ?? VoteScene.Body(row)
             ?? ContactScene.Body(row) ?? row switch
         {
             "POST /api/chats/{id}/judge" => $$"""{"seq":{{scene.Flagged}},"stands":true}""",

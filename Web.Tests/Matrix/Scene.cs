@@ -25,6 +25,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
     public string Transfer { get; init; } = "t-none";
     public CaseScene Cases { get; init; } = new();
     public LessonScene Lessons { get; init; } = new();
+    public TalkScene Talk { get; init; } = new([]);
     public TrainingScene Training { get; init; } = TrainingScene.None;
 
     public ActivityScene Activities { get; init; } = ActivityScene.None;
@@ -128,6 +129,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Transfer = Speaks("/transfers") ? await hub.MoveAsync() : "t-none",
             Cases = Speaks("/cases/") || Speaks("/appeals/") ? await CaseScene.SetAsync(hub) : new CaseScene(),
             Lessons = await LessonScene.SetAsync(hub, Speaks),
+            Talk = await TalkScene.SetAsync(hub, Speaks),
             Records = await RecordsScene.SetAsync(hub, Speaks),
             Votes = await VoteScene.SetAsync(hub, Speaks),
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,

@@ -15,7 +15,6 @@ using Grains.Offices;
 using Grains.Plans;
 using Grains.Pockets;
 using Grains.Rules;
-using Grains.Suggestions;
 using Grains.Tasks;
 using Grains.Time;
 using Grains.Training;
@@ -36,7 +35,7 @@ public sealed class NoticeRoutes : IRoutes
 
 /// <summary>Collects a member's notices from the features that have some.</summary>
 public sealed class OwnNotices(
-    NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, SuggestionService suggestions, TrainingNotices training, CorrectionService corrections,
+    NoticeQueries notices, BulletinQueries bulletins, LessonQueries lessons, TrainingNotices training, CorrectionService corrections,
     ActivityNotices activityNotices, ActivityQueries activities,
     Admissions admissions, VoteQueries votes, PlanQueries plans, AgendaProposals proposals, ElectionNotices elections, TaskReminders tasks, BranchAuditQueries audits,
     ContactNotices contacts, DisclosureMatters disclosures,
@@ -57,10 +56,6 @@ public sealed class OwnNotices(
                 new NoticeView(NoticeKind.LessonWithdrawn, it.Id, "", "", it.WithdrawnAt!.Value) { Title = it.Title }),
             .. (await bulletins.Namings(member)).Where(it => it.Agreed is null && it.At > since).Select(static it =>
                 new NoticeView(NoticeKind.Naming, it.Id, "", it.NodeName, it.At) { Title = it.Title }),
-            .. (await suggestions.OfOwner(by, cancellation)).Where(static it => it.State == SuggestionState.Open).Select(static it =>
-                new NoticeView(NoticeKind.Suggestion, it.Id, "", "", it.At) { Name = it.AuthorName }),
-            .. (await suggestions.OfMember(member, cancellation)).Where(it => it.AnsweredAt > since).Select(static it =>
-                new NoticeView(NoticeKind.SuggestionAnswered, it.Id, "", "", it.AnsweredAt!.Value) { Name = it.OwnerName }),
             .. (await corrections.AnsweredDisputes(member, since, cancellation)).Select(static it =>
                 new NoticeView(it.Meeting is null ? NoticeKind.DisputeAnswered : NoticeKind.MarkAnswered, it.Meeting is null ? it.Id : $"{it.About}/{it.Id}",
                     "", "", DateTimeOffset.FromUnixTimeMilliseconds(it.DecidedAt!.Value)) { Name = it.DecidedBy, Why = it.Answer, Title = it.Meeting }),
@@ -174,7 +169,7 @@ public enum NoticeKind
     Mention,
     /// <summary>A bulletin would like to name the member.</summary>
     Naming,
-    BestLesson, LessonWithdrawn, Suggestion, SuggestionAnswered, DisputeAnswered,
+    BestLesson, LessonWithdrawn, DisputeAnswered,
     /// <summary>A notice was put on top of a chat.</summary>
     Announcement,
     Invited,

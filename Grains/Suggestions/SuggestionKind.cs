@@ -1,0 +1,21 @@
+using Grains.Cases;
+using Grains.Rules;
+using Grains.Time;
+
+namespace Grains.Suggestions;
+
+/// <summary>建议 as a kind of case: it is done, promised by a date, or declined with a reason.</summary>
+public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
+{
+    internal static readonly Limit Within = Limit.WorkingDays(15);
+
+    public CaseKind Kind => CaseKind.Suggestion;
+
+    public CaseTerms Terms { get; } = new(Rights.ModeratorRoles) { Outcomes = ["done", "planned", "declined"], Promise = "planned" };
+
+    public Task<bool> Hides(CaseFile file) => sources.IsGone(file.Me!.Member!, file.Id);
+
+    /// <summary>After a merger, one author cannot take back what others have suggested too.</summary>
+    public Task<Changes> After(CaseStep taken, CaseFile file) =>
+        Task.FromResult(taken == CaseStep.Withdraw && file.Parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Rulebook.SuggestionShared : new Changes());
+}
