@@ -18,6 +18,7 @@ const answer = reactive({
   rule: last?.rule ?? '',
   remedy: last?.remedy ?? '',
 })
+const day = ref('')
 const text = ref('')
 const responsible = ref('')
 const audiences = computed(() =>
@@ -36,7 +37,7 @@ async function send(requestId: string) {
     text: text.value,
     readers: audience.value,
     responsible: responsible.value,
-    answer: props.step === 'answer' ? answer : undefined,
+    answer: props.step === 'answer' ? { ...answer, day: day.value || undefined } : undefined,
   })
   emit('close')
 }
@@ -73,6 +74,10 @@ async function send(requestId: string) {
           <span>{{ kindWord(view.summary.kind, 'outcomes', it) }}</span>
         </label>
       </div>
+      <label v-if="answer.outcome === 'planned'" class="field">
+        <span>{{ $t('cases.answer.day') }}</span>
+        <input v-model="day" type="date" class="input" required data-testid="answer-day" />
+      </label>
       <TextField
         v-for="it in ['findings', 'decision', 'rule', 'remedy'] as const"
         :key="it"

@@ -32,11 +32,13 @@ export function useCaseWords() {
     view.parties.find((it) => it.side === side)?.name || t('cases.aParty')
 
   const readers = (view: CaseView, of: string) =>
-    of === ALL || of === DESK
-      ? t(`cases.readers.${of}`)
-      : of === view.side
-        ? t('cases.readers.own')
-        : t('cases.readers.side', { name: partyName(view, of) })
+    view.summary.kind === 'joint'
+      ? t('cases.readers.two')
+      : of === ALL || of === DESK
+        ? t(`cases.readers.${of}`)
+        : of === view.side
+          ? t('cases.readers.own')
+          : t('cases.readers.side', { name: partyName(view, of) })
 
   return { lastDay, kindWord, state, standing, partyName, readers }
 }

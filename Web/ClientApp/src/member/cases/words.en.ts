@@ -55,10 +55,15 @@ const words: typeof zh = {
   readership: 'Handled by {node}. Officers who can read it: {names}.',
   whoReads: 'Who reads it',
   readers: {
+    two: 'Read by the two of you only',
     all: 'Read by all parties and the desk',
     desk: 'Read by the desk only',
     own: 'Read by you and the desk only',
     side: 'Read by {name} and the desk only',
+  },
+  accord: {
+    open: 'Version {n}. Nobody has accepted it yet.',
+    accepted: 'Version {n}. Accepted by: {names}.',
   },
   thread: 'History',
   closedAs: 'Closed: {how}',
@@ -121,6 +126,7 @@ const words: typeof zh = {
   answer: {
     title: 'Answer',
     outcome: 'Outcome',
+    day: 'To be done by',
     findings: 'Findings',
     decision: 'Decision',
     rule: 'Rule',

@@ -47,11 +47,13 @@ export default {
   readership: '由{node}办理。能看到的负责人：{names}。',
   whoReads: '给谁看',
   readers: {
+    two: '只有你们两位能看到',
     all: '当事各方和承办方都能看到',
     desk: '只有承办方能看到',
     own: '只有你和承办方能看到',
     side: '只有{name}和承办方能看到',
   },
+  accord: { open: '第 {n} 版，还没有人确认。', accepted: '第 {n} 版，已确认：{names}。' },
   thread: '经过',
   closedAs: '办结：{how}',
   did: {
@@ -113,6 +115,7 @@ export default {
   answer: {
     title: '答复',
     outcome: '结论',
+    day: '哪天前办好',
     findings: '查明的情况',
     decision: '决定',
     rule: '依据',

@@ -14,7 +14,7 @@ export default {
     reflections: 'Reflections',
     articles: 'Articles published',
     lessons: 'Lessons',
-    suggestions: 'Suggestions',
+    suggestions: 'Topics and suggestions',
     spoke: 'Gatherings in which you spoke',
     expected: 'Sessions you were expected at',
     attended: 'Sessions attended',

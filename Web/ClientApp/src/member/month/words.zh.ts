@@ -13,7 +13,7 @@ export default {
     reflections: '心得',
     articles: '发表的文章',
     lessons: '微党课',
-    suggestions: '建议',
+    suggestions: '话题和建议',
     spoke: '发过言的活动',
     expected: '应到的活动',
     attended: '实到的活动',

@@ -79,8 +79,6 @@ const links: typeof paths = {
   branchAudit: (it) => `/org/audits/${it.id}`,
   contact: (it) => ({ cf: '/org/contracts', at: '/org/attestations' })[it.id.slice(0, 2)] ?? '/selections',
   sealed: () => '/org/sealed',
-  suggestion: () => '/me/suggestions',
-  suggestionAnswered: () => '/me/suggestions',
 }
 /** Read here, they are read on every device, and no phone rings for them. Nobody reads a hidden page, and what comes later is not read. */
 async function tell() {
@@ -104,7 +102,6 @@ useLiveRead(
     'plan',
     'answered',
     'lesson',
-    'suggestion',
     'training',
     'activity',
     'correction',

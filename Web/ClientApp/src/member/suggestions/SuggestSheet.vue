@@ -1,54 +1,64 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { get, post } from '@/shared/api/http'
+import { casePath } from '@/member/cases/api'
+import Readership from '@/member/cases/Readership.vue'
+import TextField from '@/member/cases/TextField.vue'
+import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Loading from '@/shared/components/Loading.vue'
 import Sheet from '@/shared/components/Sheet.vue'
-import { useFormat } from '@/shared/format/useFormat'
-import { useLoaded } from '@/shared/pages/useLoaded'
-import SuggestionRow from './SuggestionRow.vue'
+import { useWords } from '@/shared/i18n'
+import { requestId } from '@/shared/live/ids'
+import { useList } from '@/shared/pages/useList'
+import Similar from './Similar.vue'
 
-/** Turns one of the member's chat messages into a suggestion, or shows the one that it already is. */
-const props = defineProps<{ chat: string; seq: number }>()
+/** Makes a suggestion: typed in, or from one of the member's chat messages. Similar ones are shown before it is sent. */
+const props = defineProps<{ chat?: string; seq?: number }>()
 const emit = defineEmits<{ close: [] }>()
-const { t } = useFormat()
 const router = useRouter()
+const asked = (text?: string) => ({ requestId: '', chat: props.chat, seq: props.seq, text })
 const {
-  data: draft,
+  word: text,
+  items,
   refusal,
   load,
-} = useLoaded(() => get('/api/chats/{id}/suggestions/draft', { id: props.chat, seq: props.seq }))
-const owner = ref('')
-const text = ref('')
-watch(draft, (it) => (owner.value ||= it?.owners[0]?.member ?? ''))
+} = useList(async (typed) => {
+  const [draft] = await Promise.all([post('/api/suggestions/draft', asked(typed)), useWords(['cases'])])
+  return { items: [{ ...draft, typed }] }
+})
+const draft = computed(() => items.value?.[0])
+const said = computed(() => (draft.value?.typed ? '' : draft.value?.text))
+const owner = ref<string>()
+const chosen = computed(() => draft.value?.owners.find((it) => it.member === owner.value))
+watch(draft, (it) => (owner.value = (chosen.value ?? it?.owners[0])?.member))
 
-const send = (requestId: string) =>
-  post(
-    '/api/chats/{id}/suggestions',
-    { requestId, seq: props.seq, owner: owner.value, text: text.value },
-    { id: props.chat },
-  ).then(load)
+async function send(requestId: string) {
+  // Who pastes and sends at once has not seen the similar ones yet.
+  if (!said.value && draft.value?.typed !== text.value.trim()) {
+    await load()
+    if (draft.value?.similar.length) return
+  }
+  const { id } = await post('/api/suggestions', { ...asked(text.value), requestId, owner: owner.value })
+  await router.push(casePath(id))
+}
 const follow = (id: string) =>
-  post('/api/suggestions/{id}/follow', {}, { id }).then(
-    () => router.push('/me/suggestions'),
+  post('/api/suggestions/{id}/follow', { requestId: requestId(), follows: true }, { id }).then(
+    () => router.push(casePath(id)),
     (error) => (refusal.value = refusalOf(error)),
   )
 </script>
 
 <template>
-  <Sheet v-if="draft?.existing" :title="t('suggestions.sent')" @close="emit('close')">
-    <ul>
-      <SuggestionRow :suggestion="draft.existing" />
-    </ul>
-    <RouterLink class="button wide" to="/me/suggestions">{{ t('suggestions.all') }}</RouterLink>
-    <button type="button" class="button wide" @click="emit('close')">{{ t('suggestions.back') }}</button>
+  <Sheet v-if="draft?.existing" :title="$t('suggestions.sent')" @close="emit('close')">
+    <RouterLink class="button wide" :to="casePath(draft.existing)">{{ $t('suggestions.see') }}</RouterLink>
+    <button type="button" class="button wide" @click="emit('close')">{{ $t('suggestions.back') }}</button>
   </Sheet>
   <FormSheet
     v-else
-    :title="t('room.suggest')"
-    :confirm="t('suggestions.send')"
+    :title="$t('suggestions.make')"
+    :confirm="$t('suggestions.send')"
     testid="suggestion-send"
     :blocked="!draft"
     :fault="refusal"
@@ -56,30 +66,33 @@ const follow = (id: string) =>
     @close="emit('close')"
   >
     <template v-if="draft">
-      <p v-if="draft.text">{{ draft.text }}</p>
-      <label v-else class="field">
-        <span>{{ t('suggestions.summary') }}</span>
-        <textarea v-model="text" class="input" rows="3" required />
-      </label>
+      <p v-if="said">{{ said }}</p>
+      <TextField v-else v-model="text" :label="$t('suggestions.text')" testid="suggestion-text" />
+      <template v-if="draft.similar.length">
+        <h3>{{ $t('suggestions.similar') }}</h3>
+        <ul class="list">
+          <li v-for="it in draft.similar" :key="it.id" class="stack" data-testid="suggestion-similar">
+            <Similar :suggestion="it" />
+            <button type="button" class="button slim" data-testid="suggestion-follow" @click="follow(it.id)">
+              {{ $t('suggestions.follow') }}
+            </button>
+          </li>
+        </ul>
+      </template>
       <label class="field">
-        <span>{{ t('suggestions.owner') }}</span>
-        <select v-model="owner" class="input" required>
+        <span>{{ $t('suggestions.owner') }}</span>
+        <select v-model="owner" class="input" required data-testid="suggestion-owner">
           <option v-for="it in draft.owners" :key="it.member" :value="it.member">
-            {{ it.name }} · {{ it.nodeName }}
+            {{ it.name }} · {{ it.readership.nodeName }}
           </option>
         </select>
       </label>
-      <p class="small quiet">{{ t('suggestions.ownerNote') }}</p>
-      <template v-if="draft.similar.length">
-        <h3>{{ t('suggestions.similar') }}</h3>
-        <ul class="list">
-          <SuggestionRow v-for="it in draft.similar" :key="it.id" :suggestion="it">
-            <button type="button" class="button slim" @click="follow(it.id)">
-              {{ t('suggestions.follow') }}
-            </button>
-          </SuggestionRow>
-        </ul>
-      </template>
+      <Readership
+        v-if="chosen"
+        :node-name="chosen.readership.nodeName"
+        :officers="chosen.readership.officers"
+      />
+      <p class="small quiet">{{ $t(chat ? 'suggestions.chatReads' : 'suggestions.othersRead') }}</p>
     </template>
     <Loading v-else-if="!refusal" :rows="3" />
   </FormSheet>

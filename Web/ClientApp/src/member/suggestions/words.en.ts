@@ -1,33 +1,30 @@
-export default {
+import type zh from './words.zh'
+
+const words: typeof zh = {
   title: 'Suggestions',
-  lead: 'Press and hold one of your chat messages to make it a suggestion. Its owner answers within 15 working days.',
-  none: 'Your suggestions and their answers will appear here.',
-  received: 'For you to answer',
-  mine: 'Made or followed by you',
-  people: 'From {author}, {day} · Owner: {owner}',
-  states: {
-    open: 'Answer due by {day}',
-    planned: 'To be done by {day}',
-    done: 'Done',
-    declined: 'Declined',
-  },
-  late: 'Overdue',
-  answer: 'Answer',
-  answers: {
-    done: 'Done',
-    planned: 'By a date',
-    declined: 'Decline',
-  },
-  day: 'To be done by',
-  why: 'Reason',
-  note: 'Note (optional)',
-  summary: 'Your suggestion in words',
+  lead: 'Every suggestion has an owner, who answers within 15 working days: done, by a date, or no, with the reason. You can also press and hold one of your chat messages to make it a suggestion.',
+  none: 'Suggestions that you make or follow will appear here.',
+  make: 'Make a suggestion',
+  text: 'Your suggestion',
   owner: 'Owner',
-  ownerNote: 'Only this text and your name are passed on. The owner answers within 15 working days.',
+  othersRead:
+    'People in this organisation who suggest something similar will see this text, but not your name.',
+  chatReads: 'Only this text and your name are passed on, and nothing else from the chat.',
   similar: 'Similar suggestions',
+  waits: 'Waiting for an answer',
   follow: 'Follow this one',
+  unfollow: 'Stop following',
   send: 'Send',
   sent: 'Suggestion sent',
-  all: 'See suggestions',
+  see: 'See the suggestion',
   back: 'Back to the chat',
+  outcomes: { done: 'Done', planned: 'By a date', declined: 'Not adopted' },
+  steps: { promised: 'promised it by this day', merged: 'merged a matching suggestion into this one' },
+  promised: 'Promised by {day}.',
+  merge: 'Merge',
+  mergeInto: 'Merge into',
+  mergeHint: 'Its authors and followers move to that suggestion and get its answer. This cannot be undone.',
+  merged: 'See the merged suggestion',
 }
+
+export default words

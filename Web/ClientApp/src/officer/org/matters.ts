@@ -27,7 +27,6 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   passphrase: '/org/sealed',
   sealed: '/org/sealed',
   study: '/org/study',
-  suggestion: '/me/suggestions',
   term: '/org/offices',
   transfer: '/org/transfers',
   venue: '/activities/venues',

@@ -241,12 +241,6 @@ const words: typeof zh = {
     act: 'Answer',
     line: '',
   },
-  suggestion: {
-    one: 'A suggestion from {title} needs your answer',
-    many: '{n} suggestions need your answer',
-    act: 'Answer',
-    line: '',
-  },
   chat: {
     one: 'A message in the chat of {title} waits for you',
     many: '{n} messages in chats wait for you',

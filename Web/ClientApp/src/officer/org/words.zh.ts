@@ -203,7 +203,6 @@ export default {
     act: '去答复',
     line: '',
   },
-  suggestion: { one: '{title}的建议等你办理', many: '{n} 条建议等你办理', act: '去答复', line: '' },
   chat: {
     one: '{title}的群聊有一条消息等你处理',
     many: '群聊中有 {n} 条消息等你处理',

@@ -24,7 +24,6 @@ const KINDS = [
   'moderation',
   'offices',
   'study',
-  'suggestion',
   'transfer',
 ]
 
