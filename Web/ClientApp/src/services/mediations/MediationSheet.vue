@@ -1,0 +1,105 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { ALL } from '@/member/cases/api'
+import TextField from '@/member/cases/TextField.vue'
+import { useCaseWords } from '@/member/cases/useCaseWords'
+import type { CaseView, MediationStep, MediationView, TakeMediationStep } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+
+/** A step that needs something written, or cannot be taken back. A new version of the agreement begins as the last one. */
+const props = defineProps<{
+  view: CaseView
+  mediation: MediationView
+  step: MediationStep
+  take: (step: TakeMediationStep) => Promise<void>
+}>()
+const emit = defineEmits<{ close: [] }>()
+const { partyName, readers } = useCaseWords()
+const DATES_MOST = 12
+// What is accepted is what was shown when the sheet opened, whatever comes meanwhile.
+const { agreement, dates } = props.mediation
+const form = reactive({
+  text: props.step === 'propose' ? (agreement?.text ?? '') : '',
+  side: props.step === 'visit' ? 'first' : ALL,
+  day: '',
+  dates: props.step === 'propose' ? dates.map((it) => ({ ...it })) : [],
+})
+
+async function send(requestId: string) {
+  await props.take({
+    ...form,
+    requestId,
+    step: props.step,
+    day: form.day || undefined,
+    version: agreement?.version,
+  })
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="$t(`mediations.do.${step}`)"
+    :confirm="$t(`mediations.do.${step}`)"
+    testid="mediation-step"
+    :run="send"
+    @close="emit('close')"
+  >
+    <p class="quiet">{{ $t(`mediations.hints.${step}`, { n: agreement?.version }) }}</p>
+    <template v-if="step === 'visit'">
+      <label class="field">
+        <span>{{ $t('mediations.visited') }}</span>
+        <select v-model="form.side" class="input">
+          <option v-for="it in mediation.sides" :key="it.side" :value="it.side">
+            {{ partyName(view, it.side) }}
+          </option>
+          <option :value="ALL">{{ $t('mediations.both') }}</option>
+        </select>
+      </label>
+      <label class="field">
+        <span>{{ $t('mediations.day') }}</span>
+        <input v-model="form.day" type="date" class="input" required />
+      </label>
+    </template>
+    <TextField
+      v-if="step === 'visit' || step === 'propose' || step === 'end'"
+      v-model="form.text"
+      :label="$t(`mediations.texts.${step === 'end' && !view.side ? 'reason' : step}`)"
+      :optional="step === 'end' && !!view.side"
+      :readers="readers(view, form.side)"
+      testid="mediation-step-text"
+    />
+    <fieldset v-for="(it, at) in form.dates" :key="at" class="stack">
+      <label class="field">
+        <span>{{ $t('mediations.by') }}</span>
+        <input v-model="it.day" type="date" class="input" required data-testid="agreed-day" />
+      </label>
+      <label class="field">
+        <span>{{ $t('mediations.what') }}</span>
+        <input v-model="it.what" class="input" required maxlength="100" data-testid="agreed-what" />
+      </label>
+      <button type="button" class="button slim bare" @click="form.dates.splice(at, 1)">
+        {{ $t('mediations.dropDate') }}
+      </button>
+    </fieldset>
+    <button
+      v-if="step === 'propose' && form.dates.length < DATES_MOST"
+      type="button"
+      class="button slim"
+      data-testid="agreed-add"
+      @click="form.dates.push({ day: '', what: '' })"
+    >
+      {{ $t('mediations.addDate') }}
+    </button>
+  </FormSheet>
+</template>
+
+<style scoped>
+fieldset {
+  min-width: 0;
+  margin: 0;
+  padding: 12px;
+  border: 1px solid var(--line);
+  border-radius: var(--r-s);
+}
+</style>
