@@ -48,7 +48,7 @@ export interface Tile {
   /** Only for officers of the root. */
   root?: boolean
   /** Only for those who hold this post. */
-  role?: 'discipline'
+  role?: 'discipline' | 'secretary'
 }
 
 /** Puts the `routes.ts` of features together, each with the words of its own folder. */

@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { PeerCard, PeerLevel, PeersView } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+
+/** Fills in the reader's card, or takes it out of the list. */
+const props = defineProps<{ view: PeersView }>()
+const emit = defineEmits<{ saved: []; close: [] }>()
+const LEVELS: PeerLevel[] = ['committee', 'generalBranch', 'branch']
+const { card, level } = props.view
+const form = reactive({
+  level: card?.level ?? level,
+  industry: card?.industry ?? '',
+  offers: card?.offers.join('\n') ?? '',
+  needs: card?.needs.join('\n') ?? '',
+})
+
+async function set(requestId: string, card?: PeerCard) {
+  await post('/api/peers/card', { requestId, card })
+  emit('saved')
+  emit('close')
+}
+const save = (requestId: string) =>
+  set(requestId, { ...form, offers: form.offers.split('\n'), needs: form.needs.split('\n') })
+const leave = useSubmit(set)
+</script>
+
+<template>
+  <FormSheet
+    :title="$t('peers.card')"
+    :confirm="$t('act.save')"
+    testid="peer-save"
+    :fault="leave.refusal.value"
+    :run="save"
+    @close="emit('close')"
+  >
+    <p class="quiet">{{ $t('peers.cardReaders') }}</p>
+    <div class="choices" role="radiogroup" :aria-label="$t('peers.level')">
+      <label v-for="it in LEVELS" :key="it" class="choice">
+        <input v-model="form.level" type="radio" name="level" :value="it" />
+        <span>{{ $t(`peers.levels.${it}`) }}</span>
+      </label>
+    </div>
+    <label class="field">
+      <span>{{ $t('peers.industry') }}</span>
+      <input v-model="form.industry" class="input" required maxlength="30" data-testid="peer-industry" />
+    </label>
+    <label v-for="it in ['offers', 'needs'] as const" :key="it" class="field">
+      <span>{{ $t(`peers.fields.${it}`) }}</span>
+      <textarea v-model="form[it]" class="input" rows="3" :data-testid="`peer-${it}`" />
+    </label>
+    <button v-if="card" type="button" class="button slim bare" data-testid="peer-leave" @click="leave.submit">
+      {{ $t('peers.leave') }}
+    </button>
+  </FormSheet>
+</template>
