@@ -7,6 +7,8 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
+import { isTopic } from '@/shared/live/ids'
+import { TEXT_MOST } from '@/member/cases/api'
 import { canRecord } from '@/member/room/recorder'
 import { useDraft } from '@/member/room/useDraft'
 import type { Thread } from './useReflections'
@@ -52,14 +54,14 @@ function recorded(made: Clip) {
       :aria-label="label"
       data-testid="reflection-text"
     />
-    <TooLong :text="text" :most="LIMITS.text" />
+    <TooLong :text="text" :most="isTopic(thread.id) ? TEXT_MOST : LIMITS.text" />
     <RefusalNote :refusal="write.refusal.value ?? speak.refusal.value" />
     <div class="row">
       <button class="button slim" :aria-busy="write.busy.value" data-testid="reflection-send">
         {{ t('study.thread.send') }}
       </button>
       <button
-        v-if="canRecord()"
+        v-if="canRecord() && !isTopic(thread.id)"
         type="button"
         class="button slim bare"
         :aria-busy="speak.busy.value"

@@ -5,6 +5,7 @@ import { LIMITS } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import { handOn } from '@/shared/components/handOn'
 import { useFormat } from '@/shared/format/useFormat'
+import { isTopic } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
 import { LinkedText } from '@/member/room/LinkedText'
 import ReflectionForm from './ReflectionForm.vue'
@@ -21,7 +22,11 @@ const own = computed(() => props.thread.own.value.get(props.it.seq))
 const answering = ref(false)
 const asking = ref<'takeBack' | 'flag' | 'hide' | 'appeal'>()
 const ASKS = {
-  takeBack: { method: 'TakeBack', title: 'study.thread.takeBack', text: 'study.thread.takeBackLine' },
+  takeBack: {
+    method: 'TakeBack',
+    title: 'study.thread.takeBack',
+    text: isTopic(props.thread.id) ? 'forum.takeBackLine' : 'study.thread.takeBackLine',
+  },
   flag: { method: 'Flag', title: 'room.flag.flag', text: 'room.flag.note', ask: 'room.flag.reason' },
   hide: { method: 'Hide', title: 'room.hide', text: undefined, ask: 'room.hideReason' },
   appeal: {

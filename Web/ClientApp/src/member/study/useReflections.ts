@@ -4,6 +4,7 @@ import { refusalOf } from '@/shared/api/refusal'
 import type { OwnReflection, ReflectionView } from '@/shared/api/schema'
 import type { Refusal } from '@/shared/api/wire'
 import { command } from '@/shared/live/command'
+import { isTopic } from '@/shared/live/ids'
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 import { useSession } from '@/shared/stores/session'
@@ -51,7 +52,7 @@ export function branches(items: ReflectionView[]): Branch[] {
 export const whyOf = (it?: OwnReflection) =>
   it?.worth && it.worth !== 'point' && it.worth !== 'nothing' ? `study.thread.worth.${it.worth}` : undefined
 
-/** The thread below an item. What comes while somebody reads there waits above it, so that nothing moves under their eyes. */
+/** The thread below an item, or of a topic. What comes while somebody reads there waits above it, so that nothing moves under their eyes. */
 export function useReflections(id: string, isRead: () => boolean, start?: number) {
   const live = useLive()
   const session = useSession()
@@ -70,7 +71,10 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
 
   async function read(parts: { before?: number; root?: number; after?: number } = {}) {
     try {
-      const page = await get('/api/study/items/{id}/reflections', { id, ...parts })
+      const page = await get(isTopic(id) ? '/api/topics/{id}/replies' : '/api/study/items/{id}/reflections', {
+        id,
+        ...parts,
+      })
       if (!parts.root && (parts.before || !items.value)) more.value = page.more
       items.value = merge(items.value ?? [], page.items)
       for (const it of page.items) reached.set(it.root, Math.max(reached.get(it.root) ?? 0, it.seq))

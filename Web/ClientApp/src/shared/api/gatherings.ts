@@ -1,4 +1,4 @@
-import { isStudy } from '@/shared/live/ids'
+import { isStudy, isTopic } from '@/shared/live/ids'
 import { del, get, link, post } from './http'
 import type { SummonRequest } from './schema'
 import { isChat } from '@/shared/live/ids'
@@ -23,7 +23,9 @@ export const readHall = (id: string) => get('/api/gatherings/{id}/hall', { id })
 export const readFlags = (id: string, known?: string) =>
   isStudy(id)
     ? get('/api/study/items/{id}/flags', { id, known })
-    : get('/api/gatherings/{id}/flags', { id, known })
+    : isTopic(id)
+      ? get('/api/topics/{id}/flags', { id, known })
+      : get('/api/gatherings/{id}/flags', { id, known })
 export const readPolls = (id: string) => get('/api/gatherings/{id}/polls', { id })
 export const readBallots = (id: string, poll: string) =>
   get('/api/gatherings/{id}/polls/{poll}/ballots', { id, poll })

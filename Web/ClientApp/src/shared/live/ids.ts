@@ -33,6 +33,7 @@ export const groupId = () => `l-${randomId()}`
 /** Chosen by the device, so that an item saved twice is one item. */
 export const studyId = () => `s-${randomId()}`
 export const isStudy = (id: string) => id.startsWith('s-')
-/** Where something was said: in a gathering, in a lesson, or below a study item. */
+export const isTopic = (id: string) => id.startsWith('tp-')
+/** Where something was said: in a gathering, in a lesson, in the forum, or below a study item. */
 export const talkPath = (id: string) =>
-  `/${isStudy(id) ? 'study' : id.startsWith('y-') ? 'study/lessons' : 'room'}/${id}`
+  `/${isStudy(id) ? 'study' : id.startsWith('y-') ? 'study/lessons' : isTopic(id) ? 'services/forum' : 'room'}/${id}`
