@@ -1,6 +1,5 @@
 using Grains.Appeals;
 using Grains.Cases;
-using Grains.Commands;
 using Grains.Corrections;
 using Grains.Organisation;
 using Grains.Rules;
@@ -40,6 +39,7 @@ internal sealed class DemoCases(IServiceProvider services)
         await TakeAsync(2, other, running, CaseStep.Accept);
         var (waiting, first) = await AppealAsync(1, members[2], 1, DecisionKind.Sanction, "对 2019 年的警告处分不服", "处分认定的事实有误，现在找到了当时的排班表。");
         await TakeAsync(0.5, first, waiting, CaseStep.Release);
+        await new DemoDialogue(services, secretary, own, members).TalkAsync();
 
         var correction = await Ago<CorrectionService>(20).File(own.Member, new FileCorrection(Request, CorrectionField.StaffNumber, "A20417", "换部门后工号变了"));
         await Ago<CorrectionService>(18).Decide(secretary, correction.Result, new DecideCorrection(Request, false, "人事系统里还是原来的工号", null));
@@ -60,5 +60,5 @@ internal sealed class DemoCases(IServiceProvider services)
 
     private async Task<Actor> ActorAsync(string member) => (await _organisation.Actor(member, default))!;
 
-    private T Ago<T>(double days) => ActivatorUtilities.CreateInstance<T>(services, ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(days)));
+    private T Ago<T>(double days) => DemoTime.Service<T>(services, days);
 }

@@ -9,5 +9,9 @@ internal sealed class DemoTime : TimeProvider
 
     public static DemoTime Ago(double days) => new(TimeSpan.FromDays(days));
 
+    /// <summary>A service whose commands happen so many days ago.</summary>
+    public static T Service<T>(IServiceProvider services, double days) =>
+        ActivatorUtilities.CreateInstance<T>(services, ActivatorUtilities.CreateInstance<Grains.Commands.CommandRunner>(services, Ago(days)));
+
     public override DateTimeOffset GetUtcNow() => DateTimeOffset.UtcNow - _behind;
 }

@@ -33,7 +33,7 @@ public sealed class EveryScreenTests(DemoHub hub)
 
     private static readonly string[] Members =
     [
-        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/me/suggestions", "/services", "/services/appeal", "/services/code", "/me/work", "/me/life", "/me/programs",
+        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/services/suggest", "/services/forum", "/services", "/services/appeal", "/services/code", "/me/work", "/me/life", "/me/programs",
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/account", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
         "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password", "/forgot", "/accessibility",
         $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",
