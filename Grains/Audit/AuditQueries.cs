@@ -37,7 +37,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
     /// <param name="before">Position below which the page begins; null: from the newest.</param>
     public Task<IReadOnlyList<AuditEntry>> OfSubtreeAsync(
         Actor reader, string path, string kind, long? from, long? to, long? before, CancellationToken cancellation) => database.Query<AuditEntry>($"""
-        select a.id, a.at, coalesce(who.name, contact.name, a.actor) as actor, a.action,
+        select a.id, a.at, coalesce(who.name, contact.name, (select name from agency_contact where id = a.actor), a.actor) as actor, a.action,
             coalesce(m.name, n.name, nullif(g.topic, ''), e.name, c.title, t.member_name, k.member_name, s.title, a.subject) as subject,
             a.detail, p.name as place, case when a.salt = '' then 1 else 0 end as removed, a.actor as actor_id, coalesce(t.member, k.member, a.subject) as subject_id
         from audit a
@@ -69,7 +69,7 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
                 select n.id, n.parent from node n join member m on m.node = n.id where m.id = {member}
                 union all
                 select n.id, n.parent from node n join mine on n.id = mine.parent)
-            select a.id, a.at, coalesce(who.name, '') as "by", a.action, coalesce(n.name, g.topic, '') as what, coalesce(p.name, '') as place
+            select a.id, a.at, coalesce(who.name, (select name from agency_contact where id = a.actor), '') as "by", a.action, coalesce(n.name, g.topic, '') as what, coalesce(p.name, '') as place
             from audit a
             left join node p on p.id = a.place
             left join member who on who.id = a.actor

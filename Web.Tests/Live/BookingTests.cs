@@ -28,7 +28,7 @@ public sealed class BookingTests(HubServer hub)
         (await person.PostAsync($"/api/duty-days/{id}/book", $$"""{"requestId":"{{Moves.Request()}}","at":{{at}}}""")).Expect(HttpStatusCode.Created);
         await HearAsync(page, id);
         Assert.Contains(Tenant.Activist.Name, (await contact.PostAsync("/api/agency-duty/visitors", $$"""{"code":"{{code}}","id":"{{id}}"}""")).Text, StringComparison.Ordinal);
-        Assert.Contains("rota.look", (await person.GetAsync("/api/me/looks")).Text, StringComparison.Ordinal);
+        Assert.Equal("王科长", (await person.GetAsync("/api/me/looks")).Json.GetProperty("looks")[0].GetProperty("by").GetString());
 
         (await contact.PostAsync("/api/agency-duty/cancel", $$$"""{"code":"{{{code}}}","id":"{{{id}}}","asked":{"requestId":"{{{Moves.Request()}}}","reason":"台风"}}"""))
             .Expect(HttpStatusCode.NoContent);
