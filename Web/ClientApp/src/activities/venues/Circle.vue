@@ -71,7 +71,7 @@ async function savePolicy(requestId: string) {
         :aria-label="t('venues.circle.search')"
       />
       <ul v-if="data.units.length" class="card list">
-        <li v-for="it in data.units" :key="it.id">
+        <li v-for="it in data.units" :key="it.id" class="unit">
           <p class="spread">
             <b>{{ it.name }}</b>
             <span v-if="it.isOutside" class="tag ink">{{ t('venues.circle.isOutside') }}</span>
@@ -116,3 +116,9 @@ async function savePolicy(requestId: string) {
     </FormSheet>
   </div>
 </template>
+
+<style scoped>
+.unit .button {
+  margin-top: 6px;
+}
+</style>

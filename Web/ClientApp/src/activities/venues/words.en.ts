@@ -27,7 +27,7 @@ const words: typeof zh = {
   reopen: 'Open again',
   book: 'Book the venue',
   taken: 'Times that are taken',
-  allFree: 'All coming times are free.',
+  allFree: 'Nobody has booked it yet.',
   takenThen: 'Taken on that day: {times}',
   from: 'From',
   to: 'To',

@@ -25,7 +25,7 @@ export default {
   reopen: '恢复开放',
   book: '预订场地',
   taken: '已占用的时段',
-  allFree: '今后的时段都还空着。',
+  allFree: '还没有人预订。',
   takenThen: '这一天已占用：{times}',
   from: '开始',
   to: '结束',
