@@ -29,36 +29,11 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
     private static readonly TimeSpan RingsEvery = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers the appointment's id.</summary>
-    public Task<Outcome> Book(Actor by, string duty, BookSlot asked) => commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
-    {
-        if (await appointments.Visible(by, duty) is not { } day)
-        {
-            return Rulebook.NotFound;
-        }
-
-        if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
-        {
-            return Rulebook.DutyOver;
-        }
-
-        // Most taps of a rush end here.
-        if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyRow.Holds}") is var (had, holder))
-        {
-            return holder == by.Member ? new Changes().Answer(had) : Rulebook.SlotTaken;
-        }
-
-        var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
-        var (time, most) = (new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)), Allowance.Of(appointments.LimitedUntil(own, now)));
-        TimeRange[] open = [.. own.Where(it => it.State == AppointmentState.Booked && it.EndsAt > now).Select(static it => new TimeRange(it.StartsAt, it.EndsAt))];
-        Sql others = $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
-        return open.Length >= most ? most == 1 ? Rulebook.AppointmentsLimited : Rulebook.AppointmentsOpen
-            : open.Any(time.Overlaps) ? Rulebook.AppointmentOverlaps
-            : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? Rulebook.AppointmentService
-            // The person is locked too, so that their taps on different days are counted one after the other.
-            : day.Lock().Must($"update member set version = version where id = {by.Member}").Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
-                .Must($"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})")
-                .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}").Answer(id);
-    });
+    public async Task<Outcome> Book(Actor by, string duty, BookSlot asked) =>
+        // Most taps of a rush end after this one read.
+        await database.First<string>($"""
+            select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty} and p.starts_at = {asked.At} and p.{DutyRow.Holds} and p.member <> {by.Member}
+            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new Outcome(Rulebook.SlotTaken, "") : await Take(by, duty, asked);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
     public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
@@ -107,4 +82,34 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
         insert into appointment (id, duty, agency, member, service, starts_at, ends_at, state, at)
         values ({id}, {duty}, {agency}, {member}, {service}, {time.From}, {time.To}, {AppointmentState.Booked}, {now}) on conflict do nothing
         """);
+
+    private Task<Outcome> Take(Actor by, string duty, BookSlot asked) => commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
+    {
+        if (await appointments.Visible(by, duty) is not { } day)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
+        {
+            return Rulebook.DutyOver;
+        }
+
+        if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyRow.Holds}") is var (had, holder))
+        {
+            return holder == by.Member ? new Changes().Answer(had) : Rulebook.SlotTaken;
+        }
+
+        var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
+        var (time, most) = (new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)), Allowance.Of(appointments.LimitedUntil(own, now)));
+        TimeRange[] open = [.. own.Where(it => it.State == AppointmentState.Booked && it.EndsAt > now).Select(static it => new TimeRange(it.StartsAt, it.EndsAt))];
+        Sql others = $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
+        return open.Length >= most ? most == 1 ? Rulebook.AppointmentsLimited : Rulebook.AppointmentsOpen
+            : open.Any(time.Overlaps) ? Rulebook.AppointmentOverlaps
+            : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? Rulebook.AppointmentService
+            // The person is locked too, so that their taps on different days are counted one after the other.
+            : day.Lock().Must($"update member set version = version where id = {by.Member}").Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
+                .Must($"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})")
+                .May($"delete from appointment_wait where duty = {duty} and member = {by.Member}").Answer(id);
+    });
 }
