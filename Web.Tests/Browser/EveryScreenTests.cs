@@ -28,7 +28,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
         "/org/cases", "/org/case-limits", "/org/report-policy", "/org/year", "/org/duty-policy",
         "/org/hours", "/org/classes", "/org/classes/edit",
-        "/org/volunteering", "/activities/all/ac-demo-bid", "/activities/all/ac-demo-aid",
+        "/org/volunteering", "/org/rota", "/activities/all/ac-demo-bid", "/activities/all/ac-demo-aid",
     ];
 
     private static readonly string[] Members =
@@ -40,6 +40,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/elections", "/elections/el-demo", "/posts/pe-demo-vote", "/evaluations/ev-demo-grades",
         "/selections", "/study/training", "/study/classes/tc-demo-running", "/study/bases/tb-demo",
         "/activities/all", "/activities/all/ac-demo-joint", "/activities/projects", "/activities/projects/pj-demo-long", "/activities/volunteering", "/activities/volunteering/st-demo",
+        "/activities/venues/vn-demo", "/services/appointments/dd-demo",
     ];
 
     [Fact]
