@@ -104,7 +104,10 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
         var (time, most) = (new TimeRange(asked.At.Moment(), asked.At.Moment().AddMinutes(day.SlotMinutes)), Allowance.Of(appointments.LimitedUntil(own, now)));
         TimeRange[] open = [.. own.Where(it => it.State == AppointmentState.Booked && it.EndsAt > now).Select(static it => new TimeRange(it.StartsAt, it.EndsAt))];
         Sql others = $"from appointment where member = {by.Member} and state = 'Booked' and ends_at > {now} and id <> {id}";
-        return open.Length >= most ? most == 1 ? Rulebook.AppointmentsLimited : Rulebook.AppointmentsOpen
+
+        // The person's own tap may have been committed between the two reads.
+        return own.FirstOrDefault(it => it.Duty == duty && it.StartsAt == time.From && it.State == AppointmentState.Booked) is { } same ? new Changes().Answer(same.Id)
+            : open.Length >= most ? most == 1 ? Rulebook.AppointmentsLimited : Rulebook.AppointmentsOpen
             : open.Any(time.Overlaps) ? Rulebook.AppointmentOverlaps
             : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? Rulebook.AppointmentService
             // The person is locked too, so that their taps on different days are counted one after the other.
