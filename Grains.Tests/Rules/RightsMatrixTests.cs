@@ -3,6 +3,7 @@ using System.Text;
 using Grains.Absences;
 using Grains.Activities;
 using Grains.Appeals;
+using Grains.Appointments;
 using Grains.Assessments;
 using Grains.Attestations;
 using Grains.Branches;
@@ -40,6 +41,7 @@ using Grains.Posts;
 using Grains.Projects;
 using Grains.Reports;
 using Grains.Results;
+using Grains.Rotas;
 using Grains.Rules;
 using Grains.SecretaryFiles;
 using Grains.Selections;
@@ -50,6 +52,7 @@ using Grains.Suggestions;
 using Grains.Tasks;
 using Grains.Training;
 using Grains.Transfers;
+using Grains.Venues;
 using Grains.VirtualBranches;
 using Grains.Volunteering;
 using Grains.Votes;
@@ -259,6 +262,15 @@ public sealed class RightsMatrixTests
         .. Of("who acts for the host, never for their own stint", typeof(EnterStints), typeof(DecideStint)),
         .. Of("the level above the unit", typeof(DecideProject), typeof(SetQuota)),
         .. Of("the root's secretary", typeof(SetStintPolicy)),
+        .. Of("anybody under the same root, for their own unit", typeof(BookVenue)),
+        .. Of("who acts for the venue's node; once it is there, also for one above", typeof(AddVenue), typeof(ChangeVenue), typeof(CloseVenue), typeof(DecideBooking)),
+        .. Of("who booked, who acts for their unit, or who keeps the venue", typeof(CancelBooking)),
+        .. Of("who acts for the node or for one above", typeof(SetRegisteredPlace)),
+        .. Of("the root's secretary", typeof(SetCirclePolicy)),
+        .. Of("who acts for the directory's node", typeof(SetRota)),
+        .. Of("the agency's contact, or who acts for the directory's node", typeof(DutyCaller), typeof(AddDutyDay), typeof(SwapDuty), typeof(EnterNoShow)),
+        .. Of("anybody at or below the directory's node", typeof(BookSlot), typeof(WaitForSlot)),
+        .. Of("whose appointment it is", typeof(TickPapers), typeof(DisputeNoShow)),
         .. Of("one's own", typeof(AskDues)),
         .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
         .. Of("secretary or deputy of its desk, for a base the finance officer, never for oneself", typeof(DecideDues)),
