@@ -70,6 +70,10 @@ public abstract class ConsultationGrainSuite(GrainsOverStorage hub) : IAsyncLife
         await Done(grain, new Reopen(_asker));
         Assert.Equal((ConsultationState.Taken, _deputy.Member), ((await ItAsync(id)).State, (await ItAsync(id)).Officer));
         Assert.NotNull((await ItAsync(id)).WaitingSince);
+        hub.Clock.Advance(TimeSpan.FromHours(8));
+        Assert.True(await grain.Tick());
+        await Done(grain, new ReferToServices(_secretary));
+        await Done(grain, new GoOnAsRequest(_asker));
         Assert.Equal(Enumerable.Range(1, (await LogAsync(id)).Length).Select(n => (long)n), (await LogAsync(id)).Select(e => e.Seq));
         Assert.Equal(Enum.GetValues<ConsultationEntryKind>().Order(), (await LogAsync(id)).Select(e => e.Kind).Distinct().Order());
     }

@@ -73,6 +73,17 @@ public sealed record Consultation
     /// <summary>Only the activation that took it last may write.</summary>
     [Id(20), JsonIgnore] public long Fence { get; init; }
     [Id(21), JsonIgnore] public ReadMark[] Marks { get; init; } = [];
+    /// <summary>Since when its officer has it in hand.</summary>
+    [Id(22), JsonIgnore] public DateTimeOffset? TakenAt { get; init; }
+    [Id(23)] internal WaitStage Stage { get; init; }
+    /// <summary>When its clock acts next.</summary>
+    [Id(24), JsonIgnore] public DateTimeOffset? WakesAt { get; init; }
+    /// <summary>The consultation in which the member has asked the committee above, too. This desk does not learn of it.</summary>
+    [Id(25)] public string? Above { get; init; }
+    /// <summary>The one that had no reply in time, where this is that second question.</summary>
+    [Id(26), JsonIgnore] public string? Below { get; init; }
+    /// <summary>For the member, once the limit has passed: whether they have chosen between waiting and asking above.</summary>
+    [Id(27)] public bool? HasChosen { get; init; }
 
     /// <summary>As one of its parties sees it.</summary>
     public Consultation For(string reader) => this with
@@ -80,6 +91,8 @@ public sealed record Consultation
         Read = Marks.FirstOrDefault(m => m.Member == reader)?.Seq ?? 0,
         OtherRead = Marks.Where(m => m.Member == Member != (reader == Member)).Select(static m => m.Seq).DefaultIfEmpty().Max(),
         As = reader == Member ? ConsultationSide.Member : ConsultationSide.Officer,
+        Above = reader == Member ? Above : null,
+        HasChosen = reader == Member && WaitingSince is not null && Stage >= WaitStage.Overdue ? Stage == WaitStage.Chosen : null,
     };
 }
 
@@ -101,6 +114,12 @@ public enum ConsultationEntryKind
     Reopened,
     /// <summary>The member said whether it helped.</summary>
     Rated,
+    /// <summary>It went back to the list, from the officer who had not replied.</summary>
+    Returned,
+    /// <summary>An officer suggests making it a request to the service desk.</summary>
+    Referred,
+    /// <summary>The member has done so, which closes it.</summary>
+    Converted,
 }
 
 /// <summary>One entry of a consultation's log: dense from 1, never changed, never gone.</summary>
@@ -157,6 +176,20 @@ public sealed record Reopen(Actor By) : ConsultationCommand(By);
 [GenerateSerializer, Immutable, Alias("consultation-rate")]
 public sealed record Rate(Actor By, [property: Id(0)] bool? Helped) : ConsultationCommand(By);
 
+/// <summary>What the member does once the limit has passed: waits, or also asks the committee above.</summary>
+/// <param name="Subject">For the committee above, as is <paramref name="Text"/>. Absent: the same as here.</param>
+[GenerateSerializer, Immutable, Alias("consultation-choose")]
+public sealed record ChooseAfterWait(
+    Actor By, [property: Id(0)] bool AsksAbove, [Optional] [property: Id(1)] string? Subject, [Optional] [property: Id(2)] string? Text) : ConsultationCommand(By);
+
+/// <summary>An officer suggests the service desk. Nothing goes there unless the member files it.</summary>
+[GenerateSerializer, Immutable, Alias("consultation-refer")]
+public sealed record ReferToServices(Actor By) : ConsultationCommand(By);
+
+/// <summary>The member has filed it as a request to the service desk.</summary>
+[GenerateSerializer, Immutable, Alias("consultation-go-on")]
+public sealed record GoOnAsRequest(Actor By) : ConsultationCommand(By);
+
 /// <summary>Read up to <paramref name="Seq"/>.</summary>
 [GenerateSerializer, Immutable, Alias("consultation-mark-read")]
 public sealed record MarkRead(Actor By, [property: Id(0)] long Seq) : ConsultationCommand(By);
@@ -193,7 +226,7 @@ public sealed class ConsultationOptions
 {
     /// <summary>
     /// Within what time a member should have a first reply. Default 24 hours: the promise of consultation round the
-    /// clock. It refuses nothing: past it the waiting list warns, and the branch's figures count it as late.
+    /// clock. Past it the waiting list warns, the branch's figures count it as late, and the member may ask the committee above.
     /// </summary>
     [Between(60, 366 * 86_400)]
     public TimeSpan FirstReplyLimit { get; set; } = TimeSpan.FromHours(24);

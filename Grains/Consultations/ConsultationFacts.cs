@@ -15,6 +15,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
     public IReadOnlyList<ConsultationEntry> Entries { get; init; } = [];
     public IReadOnlyList<ReadMark> Marks { get; init; } = [];
     public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+    public IReadOnlyList<(string Member, DateTimeOffset At)> Alerts { get; init; } = [];
 
     internal override string Sequence => Row.Id;
 
@@ -27,7 +28,8 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
         // Changes nothing where another activation owns the consultation.
         writer.Write(Sql.Must($"""
             update consultation set head = {Head + Entries.Count}, state = {Row.State}, officer = {Row.Officer}, officer_name = {Row.OfficerName},
-                waiting_since = {Row.WaitingSince}, first_reply_at = {Row.FirstReplyAt}, closed_at = {Row.ClosedAt}, helped = {Row.Helped}
+                waiting_since = {Row.WaitingSince}, first_reply_at = {Row.FirstReplyAt}, closed_at = {Row.ClosedAt}, helped = {Row.Helped},
+                taken_at = {Row.TakenAt}, stage = {Row.Stage}, wakes_at = {Row.WakesAt}, above = {Row.Above}
             where id = {Row.Id} and fence = {Row.Fence} and head = {Head}
             """));
         foreach (var entry in Entries)
@@ -35,6 +37,15 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
             writer.Write(Sql.Must($"""
                 insert into consultation_entry (consultation, seq, kind, at, author, client_id, body)
                 values ({Row.Id}, {entry.Seq}, {entry.Kind}, {entry.At}, {entry.Author}, {entry.ClientId}, {ConsultationBody.Write(entry)})
+                """));
+        }
+
+        foreach (var (member, at) in Alerts)
+        {
+            var line = $"{Row.Id}/{at.ToUnixTimeMilliseconds()}";
+            writer.Write(Sql.May($"""
+                insert into inbox (member, event, urgency, place, at, next_at) values ({member}, {line}, {Urgency.Soon}, {Row.Id}, {at}, {at})
+                on conflict do nothing
                 """));
         }
 

@@ -4,6 +4,8 @@ using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Storage;
 using Storage.Journal;
 
 namespace Grains.Consultations;
@@ -20,8 +22,16 @@ public interface IConsultationGrain : IGrainWithStringKey
     [Alias("open")]
     Task<ConsultationAnswer> Open(Ask ask);
 
+    /// <summary>Opens it at the desk above that of <paramref name="below"/>, which has had no reply in time.</summary>
+    [Alias("open-above")]
+    Task<ConsultationAnswer> OpenAbove(Ask ask, Consultation below);
+
     [Alias("submit")]
     Task<ConsultationAnswer> Submit(ConsultationCommand command);
+
+    /// <summary>Does what its clock has due. False: that could not be stored.</summary>
+    [Alias("tick")]
+    Task<bool> Tick();
 }
 
 /// <summary>
@@ -29,7 +39,8 @@ public interface IConsultationGrain : IGrainWithStringKey
 /// itself and the next call loads what the database holds. The log gets ids and outcomes, never a word of the thread.
 /// </summary>
 internal sealed partial class ConsultationGrain(
-    ConsultationQueries consultations, IOrganisationStore organisation, IJournal journal, TimeProvider clock, ILogger<ConsultationGrain> log)
+    ConsultationQueries consultations, IOrganisationStore organisation, DeskDuty duty, IOptions<ConsultationOptions> options, IJournal journal, TimeProvider clock,
+    ILogger<ConsultationGrain> log)
     : Grain, IConsultationGrain
 {
     private const int Page = 500;
@@ -41,7 +52,11 @@ internal sealed partial class ConsultationGrain(
     public override async Task OnActivateAsync(CancellationToken cancellationToken) =>
         await Load(await consultations.Take(Id, cancellationToken), cancellationToken);
 
-    public async Task<ConsultationAnswer> Open(Ask ask)
+    public Task<ConsultationAnswer> Open(Ask ask) => Begin(ask, below: null);
+
+    public Task<ConsultationAnswer> OpenAbove(Ask ask, Consultation below) => Begin(ask, below);
+
+    private async Task<ConsultationAnswer> Begin(Ask ask, Consultation? below)
     {
         if (_dropped)
         {
@@ -52,7 +67,7 @@ internal sealed partial class ConsultationGrain(
         var refusal = !IsConsultationId(Id) || ask.Topic is not { } topic || !Enum.IsDefined(topic) ? Rulebook.Invalid
             : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints ? Rulebook.ConsultationSubject
             : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture)
-            ?? (_thread is null ? await Found(ask.By, topic, subject) : null);
+            ?? (_thread is null ? await Found(ask.By, topic, subject, below) : null);
         if (refusal is not null)
         {
             return new ConsultationAnswer(refusal);
@@ -92,25 +107,74 @@ internal sealed partial class ConsultationGrain(
         var asker = command.By.Member == thread.Row.Member ? command.By : await organisation.Actor(thread.Row.Member, CancellationToken.None);
         var moved = asker is null || IsMoved(asker);
         var (refusal, seq) = new ConsultationRules(thread, officers, moved, now).Decide(command);
-        return refusal is null ? await Commit(thread, officers, moved, seq, now) : new ConsultationAnswer(refusal);
+        refusal ??= command is ChooseAfterWait choice ? await Choose(thread, choice, now) : null;
+        // What the member chooses is nothing that the desk is told of.
+        return refusal is null ? await Commit(thread, command is ChooseAfterWait ? [] : officers, moved, seq, now) : new ConsultationAnswer(refusal);
     }
 
-    private async Task<Refusal?> Found(Actor by, ConsultationTopic topic, string subject)
+    public async Task<bool> Tick()
     {
-        var now = clock.Now();
-        if (await consultations.Desk(by.Member, now) is not { } desk)
+        if (_thread is not { Head: > 0 } thread || _dropped)
         {
-            return Rulebook.ConsultationNoDesk;
+            return false;
         }
 
-        if (await consultations.OpenCount(by.Member) >= ConsultationLimits.OpenMost)
+        var (now, it) = (clock.Now(), thread.Row);
+        var officers = await consultations.Officers(it.Node, now);
+        var moved = await organisation.Actor(it.Member, CancellationToken.None) is not { } asker || IsMoved(asker);
+        if (!moved && it.WaitingSince is { } since)
+        {
+            DeskOfficer[] desk = [.. officers.Where(officer => officer.Member != it.Member)];
+            WaitOf(thread).Tick(desk, it.Stage == WaitStage.Begun ? await duty.OnDuty(it.Node, desk, since) : null, now);
+        }
+
+        return (await Commit(thread, officers, moved, 0, now)).Refusal is null;
+    }
+
+    /// <summary>The question above is opened first. Where this one's commit then fails, the next try finds that question.</summary>
+    private async Task<Refusal?> Choose(ConsultationThread thread, ChooseAfterWait choice, DateTimeOffset now)
+    {
+        var it = thread.Row;
+        if (!(it.WaitingSince + options.Value.FirstReplyLimit <= now))
+        {
+            return Rulebook.ConsultationInTime;
+        }
+
+        var above = await consultations.AskedAbove(it);
+        if (choice.AsksAbove && above is null)
+        {
+            above = Ids.New("q-");
+            var text = choice.Text ?? (await consultations.Entries(Id, 1, 1))[0].Text;
+            var ask = new Ask(choice.By, it.Topic, choice.Subject ?? it.Subject, "above", text is "" && choice.Text is null ? it.Subject : text, null, above);
+            if ((await GrainFactory.GetGrain<IConsultationGrain>(above).OpenAbove(ask, it)).Refusal is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        thread.Change(it with { Stage = WaitStage.Chosen, Above = above });
+        return null;
+    }
+
+    private Wait WaitOf(ConsultationThread thread) => new(thread, options.Value.FirstReplyLimit);
+
+    private async Task<Refusal?> Found(Actor by, ConsultationTopic topic, string subject, Consultation? below)
+    {
+        var now = clock.Now();
+        if (await (below is null ? consultations.Desk(by.Member, now) : consultations.DeskAbove(below, now)) is not { } desk)
+        {
+            return below is null ? Rulebook.ConsultationNoDesk : Rulebook.ConsultationNoneAbove;
+        }
+
+        // Five questions without a reply must not keep the member from asking above.
+        if (below is null && await consultations.OpenCount(by.Member) >= ConsultationLimits.OpenMost)
         {
             return Rulebook.ConsultationTooMany;
         }
 
         await Load(await consultations.Found(new Consultation
         {
-            Id = Id, Member = by.Member, MemberName = by.Name, Node = desk.Node, NodeName = desk.NodeName, Topic = topic, Subject = subject, OpenedAt = now,
+            Id = Id, Member = by.Member, MemberName = by.Name, Node = desk.Node, NodeName = desk.NodeName, Topic = topic, Subject = subject, OpenedAt = now, Below = below?.Id,
         }), CancellationToken.None);
         return null;
     }
@@ -145,6 +209,7 @@ internal sealed partial class ConsultationGrain(
     private async Task<ConsultationAnswer> Commit(
         ConsultationThread thread, IReadOnlyList<DeskOfficer> officers, bool moved, long seq, DateTimeOffset now)
     {
+        thread.Change(thread.Row with { WakesAt = moved ? null : WaitOf(thread).WakesAt });
         if (thread.IsChanged)
         {
             var outcome = await journal.AppendAsync(thread.ToFacts());
@@ -157,6 +222,11 @@ internal sealed partial class ConsultationGrain(
             }
 
             var push = new ConsultationPush(thread.Brief(moved), [.. thread.Written]);
+            foreach (var member in thread.Alerted.Distinct())
+            {
+                GrainFactory.Tell(member, new Notice(NoticeKinds.Inbox, Id));
+            }
+
             thread.Committed();
             Tell(push, moved ? [] : officers);
         }

@@ -38,8 +38,25 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// Who answers a member: the nearest node on the way up from the member's own whose committee has somebody other
     /// than the member. Null where there is none.
     /// </summary>
-    public Task<Desk?> Desk(string member, DateTimeOffset now, CancellationToken cancellation = default) => database.First<Desk>($"""
-        with recursive line (id) as (select node from member where id = {member} union all select n.parent from line join node n on n.id = line.id)
+    public Task<Desk?> Desk(string member, DateTimeOffset now, CancellationToken cancellation = default) =>
+        DeskFrom($"select node from member where id = {member}", member, now, cancellation);
+
+    /// <summary>Whom the member can also ask where this one has had no reply in time.</summary>
+    public Task<Desk?> DeskAbove(Consultation it, DateTimeOffset now, CancellationToken cancellation = default) =>
+        DeskFrom($"select parent from node where id = {it.Node}", it.Member, now, cancellation);
+
+    /// <summary>The question to the committee above that has come of this one.</summary>
+    public Task<string?> AskedAbove(Consultation it) => database.First<string>($"select id from consultation where member = {it.Member} and below = {it.Id} and head > 0");
+
+    /// <summary>How many questions below the officer's desks have waited beyond the limit. The level above learns nothing else of them.</summary>
+    public async Task<long> LateBelow(Actor officer, DateTimeOffset now, CancellationToken cancellation = default) =>
+        (await DeskScope.Read(DeskScope.PathsOf(officer, static (actor, path) => Rights.AskDesk(actor, path.Split('/')[^2])), path => database.Query<long>($"""
+            select count(*) from consultation join node n on n.id = consultation.node
+            where waiting_since is not null and waiting_since <= {now - options.Value.FirstReplyLimit} and n.path > {path} and n.path < {Paths.End(path)} and {IsUnderDesk()}
+            """, cancellation))).Sum();
+
+    private Task<Desk?> DeskFrom(Sql start, string member, DateTimeOffset now, CancellationToken cancellation) => database.First<Desk>($"""
+        with recursive line (id) as ({start} union all select n.parent from line join node n on n.id = line.id)
         select d.id as node, d.name as node_name from node d
         where d.id in (select id from line) and d.dissolved_at is null and exists (
             select 1 from office o
@@ -66,8 +83,8 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     public async Task<Consultation> Found(Consultation it)
     {
         Sql found = $"""
-            insert into consultation (id, member, member_name, node, node_name, topic, subject, opened_at, state, head, fence)
-            values ({it.Id}, {it.Member}, {it.MemberName}, {it.Node}, {it.NodeName}, {it.Topic}, {it.Subject}, {it.OpenedAt}, 'Waiting', 0, 1)
+            insert into consultation (id, member, member_name, node, node_name, topic, subject, opened_at, below, state, head, fence)
+            values ({it.Id}, {it.Member}, {it.MemberName}, {it.Node}, {it.NodeName}, {it.Topic}, {it.Subject}, {it.OpenedAt}, {it.Below}, 'Waiting', 0, 1)
             on conflict (id) do update set fence = consultation.fence + 1
             returning {Columns()}
             """;
@@ -175,7 +192,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
 
     private static Sql Columns() => $"""
         id, member, member_name, node, node_name, topic, subject, opened_at, state, officer, officer_name, waiting_since, first_reply_at, closed_at,
-        helped, head, fence
+        helped, head, fence, taken_at, stage, wakes_at, above, below
         """;
 
     /// <summary>Whether the member's node still lies under the desk.</summary>

@@ -33,9 +33,14 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
             Say say => DecideSay(say, mine),
             TakeInHand => mine ? (Rulebook.OfficerOnly, 0) : DecideTake(by),
             HandOver hand => mine ? (Rulebook.OfficerOnly, 0) : DecideHandOver(hand),
-            Settle => mine || It.Officer == by.Member ? DecideSettle(by) : (Rulebook.ConsultationHand, 0),
+            Settle when !mine && It.Officer != by.Member => (Rulebook.ConsultationHand, 0),
+            // Only a message stops the clock.
+            Settle => !mine && It.WaitingSince is not null ? (Rulebook.ConsultationUnanswered, 0) : DecideSettle(by, ConsultationEntryKind.Closed),
             Reopen => mine ? DecideReopen(by) : (Rulebook.ConsultationMemberOnly, 0),
             Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (Rulebook.ConsultationMemberOnly, 0),
+            ReferToServices => mine ? (Rulebook.OfficerOnly, 0) : DecideRefer(by),
+            GoOnAsRequest => mine ? DecideSettle(by, ConsultationEntryKind.Converted) : (Rulebook.ConsultationMemberOnly, 0),
+            ChooseAfterWait => mine ? default : (Rulebook.ConsultationMemberOnly, 0),
             _ => (Rulebook.Invalid, 0),
         };
     }
@@ -87,7 +92,7 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         var seq = Write(say.By, say.ClientId!, say.Text, say.Picture);
         thread.Change(mine
             ? It with { WaitingSince = It.WaitingSince ?? now }
-            : It with { WaitingSince = null, FirstReplyAt = It.FirstReplyAt ?? now });
+            : It with { WaitingSince = null, Stage = WaitStage.Begun, FirstReplyAt = It.FirstReplyAt ?? now });
         return (null, seq);
     }
 
@@ -96,7 +101,7 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         IsClosed ? (Rulebook.ConsultationClosed, 0)
         : It.Officer is not null ? (It.Officer == by.Member ? null : Rulebook.ConsultationTaken, 0)
         : Change(
-            by, ConsultationEntryKind.Taken, It with { State = ConsultationState.Taken, Officer = by.Member, OfficerName = by.Name },
+            by, ConsultationEntryKind.Taken, It with { State = ConsultationState.Taken, Officer = by.Member, OfficerName = by.Name, TakenAt = now },
             ConsultationActions.Take);
 
     private (Refusal?, long) DecideHandOver(HandOver hand)
@@ -108,12 +113,18 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
             : to is null ? Rulebook.ConsultationOfficer
             : null;
         return refusal is not null || It.Officer == to!.Member ? (refusal, 0) : Change(
-            by, ConsultationEntryKind.HandedOver, It with { State = ConsultationState.Taken, Officer = to.Member, OfficerName = to.Name },
+            by, ConsultationEntryKind.HandedOver, It with { State = ConsultationState.Taken, Officer = to.Member, OfficerName = to.Name, TakenAt = now },
             ConsultationActions.HandOver, to.Member, e => e with { Subject = to.Member, SubjectName = to.Name });
     }
 
-    private (Refusal?, long) DecideSettle(Actor by) => IsClosed ? default : Change(
-        by, ConsultationEntryKind.Closed, It with { State = ConsultationState.Closed, WaitingSince = null, ClosedAt = now, Helped = null },
+    private (Refusal?, long) DecideRefer(Actor by) =>
+        IsClosed ? (Rulebook.ConsultationClosed, 0)
+        : (It.Officer ?? by.Member) != by.Member ? (Rulebook.ConsultationHand, 0)
+        : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
+        : Change(by, ConsultationEntryKind.Referred, It, null);
+
+    private (Refusal?, long) DecideSettle(Actor by, ConsultationEntryKind how) => IsClosed ? default : Change(
+        by, how, It with { State = ConsultationState.Closed, WaitingSince = null, Stage = WaitStage.Begun, ClosedAt = now, Helped = null },
         ConsultationActions.Close);
 
     private (Refusal?, long) DecideReopen(Actor by)

@@ -15,6 +15,8 @@ internal sealed class ConsultationThread(Consultation row)
     private readonly List<ConsultationEntry> _entries = [];
     private readonly List<ReadMark> _read = [];
     private readonly List<AuditFact> _audit = [];
+    private readonly List<(string Member, DateTimeOffset At)> _alerts = [];
+    private ConsultationEntryKind _last;
     private bool _changed;
 
     /// <summary>What lists show and pushes carry, but for the head and the marks.</summary>
@@ -26,6 +28,12 @@ internal sealed class ConsultationThread(Consultation row)
 
     /// <summary>What the running turn has written.</summary>
     public IReadOnlyList<ConsultationEntry> Written => _entries;
+
+    /// <summary>Whom it alerts.</summary>
+    public IEnumerable<string> Alerted => _alerts.Select(static it => it.Member);
+
+    /// <summary>The seq of the last entry where that is of this kind; otherwise 0.</summary>
+    public long EndsWith(ConsultationEntryKind kind) => _last == kind ? Head : 0;
 
     public bool IsChanged => _changed || _entries.Count + _read.Count > 0;
 
@@ -42,7 +50,7 @@ internal sealed class ConsultationThread(Consultation row)
 
     public void Load(ConsultationEntry entry)
     {
-        Head = entry.Seq;
+        (Head, _last) = (entry.Seq, entry.Kind);
         if (entry.ClientId is { } clientId)
         {
             _taken[(entry.Author, clientId)] = entry.Seq;
@@ -66,6 +74,15 @@ internal sealed class ConsultationThread(Consultation row)
         Read(by.Member, entry.Seq, at);
         return entry;
     }
+
+    /// <summary>An entry of the hub's own, about somebody.</summary>
+    public void Note(ConsultationEntryKind kind, DateTimeOffset at, string about, string name)
+    {
+        _entries.Add(new ConsultationEntry(Head + 1, kind, at, "", "", Subject: about, SubjectName: name));
+        Load(_entries[^1]);
+    }
+
+    public void Alert(string member, DateTimeOffset at) => _alerts.Add((member, at));
 
     public void Change(Consultation next)
     {
@@ -92,6 +109,7 @@ internal sealed class ConsultationThread(Consultation row)
         Entries = [.. _entries],
         Marks = [.. _read],
         Audit = [.. _audit],
+        Alerts = [.. _alerts],
     };
 
     public void Committed()
@@ -99,6 +117,7 @@ internal sealed class ConsultationThread(Consultation row)
         _entries.Clear();
         _read.Clear();
         _audit.Clear();
+        _alerts.Clear();
         _changed = false;
     }
 }

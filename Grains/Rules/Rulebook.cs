@@ -237,6 +237,12 @@ public static class Rulebook
     public static readonly Refusal SuggestionOwner = new("suggestion.owner", "请从名单里选一位负责人。", "Choose an owner from the list.", 400);
 
     // Consultations
+    public static readonly Refusal ConsultationUnanswered = new("consultation.unanswered", "对方还在等答复，请先答复再办结。", "The member is still waiting. Reply before you close it.");
+    public static readonly Refusal ConsultationInTime = new("consultation.in-time", "超过答复时限还没有答复的，才可以再问上级。", "You can ask the committee above once the time for a reply has passed without one.");
+    public static readonly Refusal ConsultationNoneAbove = new("consultation.none-above", "系统内没有更上一级的班子可以问。", "There is no committee above this one in the hub.");
+    public static readonly Refusal DeskHours = new("desk.hours", "请填写起止钟点和依据，生效日期从明天起，两年以内。", "Give the hours and the source. They can start from tomorrow, and within two years.", 400);
+    public static readonly Refusal DeskRota = new("desk.rota", "值班表由书记或副书记安排。", "The secretary or a deputy sets the rota.", 403);
+    public static readonly Refusal DeskRotaOfficers = new("desk.rota-officers", "只能安排本组织现任的班子成员值班。", "Only present members of this committee can be on its rota.", 400);
     public static readonly Refusal ConsultationSubject = new("consultation.subject", "请填写要咨询的事，最多 100 个字。", "A question needs a subject, at most 100 characters.", 400);
     public static readonly Refusal ConsultationNoDesk = new("consultation.no-desk", "你所在的组织还没有登记班子成员，请联系上级组织。", "Your organisation has no committee on record yet. Please contact the organisation above.");
     public static readonly Refusal ConsultationTooMany = new("consultation.too-many", "未办结的咨询已有 5 件，请先办结其中一件。", "Five consultations are still open; please close one first.");
@@ -728,6 +734,19 @@ public static class Rulebook
     public static readonly Refusal DisclosurePolicy = new("disclosure.policy", "间隔的小时数要能整除 24，保存 1 到 30 年，最早从明天起生效。", "The hours have to divide 24, keys are kept for 1 to 30 years, and a change applies from tomorrow at the earliest.", 400);
 
     // The service desk
+    public static readonly Refusal AgencyKeeper = new("agency.keeper", "只有本组织的班子成员可以修改办事目录。", "Only the committee of this organisation can change its directory.", 403);
+    public static readonly Refusal AgencyValues = new("agency.values", "名称最多 40 个字，材料最多 20 项，通常用时 1 到 365 天，会办部门须在目录里。", "A name has up to 40 characters, and a service up to 20 papers, a usual time of 1 to 365 days and partners from the directory.", 400);
+    public static readonly Refusal AgencyFull = new("agency.full", "最多 50 项，请先删去不用的。", "There can be 50 at most. Remove one that is no longer needed.");
+    public static readonly Refusal ServiceCounter = new("service.counter", "只有班子成员可以替没有账号的人登记。", "Only members of a committee can file for somebody without an account.", 403);
+    public static readonly Refusal ServiceVisitor = new("service.visitor", "请填写来访人的姓名，并生成查询码。", "Enter the visitor's name, and make a code for them.", 400);
+    public static readonly Refusal ServiceUnit = new("service.unit", "这项服务由所属单位的班子成员为本单位预订。", "This is ordered for an attached unit, by a member of its committee.", 403);
+    public static readonly Refusal PartAgencies = new("part.agencies", "请从目录里选部门，一件事最多同时交给 16 个。", "Choose agencies from the directory, up to 16 for one request.", 400);
+    public static readonly Refusal PartNamed = new("part.named", "申请人没有同意把姓名告诉部门，请从文字里删去姓名。", "The filer has not agreed that agencies see their name. Take it out of the text.", 400);
+    public static readonly Refusal PartAnswer = new("part.answer", "请选择答复。除了「同意」，都要写明条件、理由或应当找谁，最多 4000 个字。", "Choose an answer. Unless it is a plain yes, say on what condition, why not or whom to ask, in at most 4,000 characters.", 400);
+    public static readonly Refusal PartCall = new("part.call", "请填写是谁、什么时候答复的。时间不能晚于现在，也不能早于申请或该部门上一次答复。", "Say who answered and when. That cannot be in the future, or before the request or the agency's last answer.", 400);
+    public static readonly Refusal PartRefused = new("part.refused", "「不同意」只能由该部门改为同意。", "A no is lifted only by a yes from the same agency.");
+    public static readonly Refusal PartAnswered = new("part.answered", "只能撤下还没有答复的部门。「不同意」只能由该部门改为同意。", "Only a part without an answer can be dropped. A no is lifted only by a yes from the same agency.");
+    public static readonly Refusal PartsDisagree = new("part.not-all-yes", "每个部门都同意后，才能答复「同意」。没有答复的部门可以写明理由后撤下。", "You can approve only when every agency has said yes. One that has not answered can be dropped, with a reason.");
 
     // Mediation, the forum and secretaries who help each other
     public static readonly Refusal CasePromise = new("case.promise", "请写明哪天前办好，最晚在一年以内。已办结的事不能再定期限。", "Say by which day it will be done, within a year. A closed case gets no new date.", 400);
