@@ -91,6 +91,13 @@ public sealed partial class CaseFile
         Add(CaseStep.Settle, text, readers, $"{side} {outcome}");
     }
 
+    /// <summary>Adds to the decision that is being given those lines that it lacks.</summary>
+    public void Quote(IEnumerable<string> lines)
+    {
+        var decision = _answers[^1].Decision;
+        _answers[^1] = _answers[^1] with { Decision = string.Join('\n', lines.Where(it => !decision.Contains(it, StringComparison.Ordinal)).Prepend(decision)) };
+    }
+
     public void Close(CaseEnding ending, string text = "") => End(ending, CaseStep.Close, text, $"{ending}");
 
     internal static bool IsFor(CaseParty party, CaseEntry entry) => party.Role switch

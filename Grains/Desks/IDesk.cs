@@ -44,6 +44,8 @@ public enum MatterKind
     Passphrase, Sealed,
     /// <summary>A study item to remove from another platform by hand.</summary>
     Platform,
+    /// <summary>A service that so many have asked for that its agency might come and explain it.</summary>
+    Pool,
     /// <summary>Agenda items that members have proposed.</summary>
     Proposal,
     /// <summary>A study item to release, an article to answer, or an emergency to sign.</summary>

@@ -1,0 +1,38 @@
+using Grains.Cases;
+using Grains.Rules;
+
+namespace Grains.Services;
+
+/// <summary>办事 as a kind of case: agencies answer its parts, and the one answer follows from theirs.</summary>
+public sealed class ServiceKind : IFeature, ICaseKind
+{
+    public const string Approved = "approved";
+    public const string Refused = "refused";
+
+    public CaseKind Kind => CaseKind.Service;
+
+    public CaseTerms Terms { get; } = new(Rights.CommitteeRoles) { Outcomes = [Approved, Refused, "informed"] };
+
+    public Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(taken switch
+    {
+        CaseStep.Answer => Quote(file),
+        CaseStep.Write when file.AtDesk && file.Party(file.Entries[^1].Readers) is { Role: PartyRole.Consulted } => AskUnnamed(file, file.Entries[^1].Text),
+        _ => null,
+    } ?? new Changes());
+
+    /// <summary>What is written for an agency is often copied from the request, and may still have the name in it.</summary>
+    internal static Refusal? AskUnnamed(CaseFile file, string text) =>
+        file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && text.Contains(filer.Name, StringComparison.Ordinal) ? Rulebook.PartNamed : null;
+
+    private static Refusal? Quote(CaseFile file)
+    {
+        var outcome = file.Answers[^1].Outcome;
+        if (outcome == Approved && !Parts.AllAgree(file))
+        {
+            return Rulebook.PartsDisagree;
+        }
+
+        file.Quote(Parts.Quotes(file, outcome == Refused ? Parts.No : Parts.YesIf));
+        return null;
+    }
+}
