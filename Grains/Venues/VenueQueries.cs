@@ -34,6 +34,11 @@ public sealed record BookingsView(BookingView[] Bookings);
 public sealed record VenueView(
     string Id, string NodeName, VenuePlan Plan, long Version, VenueClosure? Closure, TakenTime[] Taken, BookingView[] Bookings, IReadOnlyList<HostUnit> Units, bool Keeps);
 
+/// <summary>Where a member can ask in person.</summary>
+public sealed record ActivityCentre(string Id, string Name, string Address, string Phone, int Opens, int Closes, bool DaysOff);
+
+public sealed record OwnCentreView(ActivityCentre? Centre);
+
 /// <summary>Venues are open to everybody under the same root.</summary>
 public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
 {
@@ -55,6 +60,11 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
 
         int[] Which(Func<VenueRow, bool> holds) => [.. rows.Index().Where(it => holds(it.Item)).Select(static it => it.Index)];
     }
+
+    /// <summary>The open centre that is nearest in the tree. Where there is none, a station stands in.</summary>
+    public async Task<OwnCentreView> CentreOf(Actor by) => new((await Around(by.Path)).Where(it => !it.IsClosedAt(clock.Now()))
+        .OrderBy(static it => it.Kind).ThenByDescending(it => it.Path.Split('/').Intersect(by.Path.Split('/')).Count()).ThenBy(static it => it.Path.Length)
+        .Select(static it => new ActivityCentre(it.Id, it.Name, it.Address, it.Phone, it.Opens, it.Closes, it.DaysOff)).FirstOrDefault());
 
     public async Task<VenueView?> View(Actor by, string id)
     {

@@ -37,6 +37,7 @@ public static class Rehearsals
             _ when scene.Activities.Target(path) is { } activity => activity,
             _ when scene.Bookings.Target(path) is { } booking => booking,
             _ when path.StartsWith("/api/members/{id}/dues/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Spare.Id, StringComparison.Ordinal),
+            _ when scene.Requests.Target(path) is { } request => request,
             _ when path.StartsWith("/api/books/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Root, StringComparison.Ordinal),
             _ when path.StartsWith("/api/cards/", StringComparison.Ordinal) => path.Replace("{id}", scene.Card, StringComparison.Ordinal),
             // Of somebody whom no standing is: it ends every session.
@@ -65,6 +66,7 @@ public static class Rehearsals
             _ when scene.Activities.Target(path) is not null => scene.Activities.Body(row),
             _ when scene.Bookings.Body(row) is { } booking => booking,
             "POST /api/sign-in" => $$"""{"number":"{{(person ?? Tenant.Member).Number}}","password":"{{Person.Password}}"}""",
+            _ when ServiceScene.Body(row) is { } request => request,
             "POST /api/me/reading/goal" => """{"minutes":30}""",
             "POST /api/password/reset/code" => """{"phone":"13800138000"}""",
             "POST /api/password/reset" => """{"phone":"13800138000","code":"123456","next":"a long new password"}""",

@@ -30,6 +30,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
 
     public ActivityScene Activities { get; init; } = ActivityScene.None;
     public BookingScene Bookings { get; init; } = new();
+    public ServiceScene Requests { get; init; } = new();
     public RecordsScene Records { get; init; } = new();
 
     public VoteScene Votes { get; init; } = new();
@@ -135,6 +136,7 @@ public sealed record Scene(string Gathering, long Message, long Hidden, long Que
             Training = Speaks("/training") ? await TrainingScene.SetAsync(hub) : TrainingScene.None,
             Activities = await ActivityScene.SetAsync(hub, Speaks),
             Bookings = await BookingScene.SetAsync(hub, Speaks),
+            Requests = Speaks("/agencies/") || Speaks("/service-requests/") ? await ServiceScene.SetAsync(hub) : new ServiceScene(),
             Paper = Speaks("/papers/{file}") ? await AddPaperAsync(hub, room.Gathering) : "p-none",
             Card = Speaks("/cards") ? await hub.AskCardAsync() : "c-none",
             Declaration = Speaks("/declarations") ? await DeclareAsync(hub) : "d-none",

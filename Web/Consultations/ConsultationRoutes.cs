@@ -39,21 +39,28 @@ public sealed class ConsultationRoutes : IRoutes
         api.MapPost("/consultations/{id}/reopen", ([AsParameters] ConsultationCall on) => on.Do(new Reopen(on.By)));
         api.MapPost("/consultations/{id}/rating", ([AsParameters] ConsultationCall on, Rate asked) => on.Do(asked with { By = on.By }));
         api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) => on.Do(asked with { By = on.By }));
+        api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) => on.Do(asked with { By = on.By }));
+        api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) => on.Do(new ReferToServices(on.By)));
         api.MapGet("/nodes/{id}/consultations", Figures);
+
+        api.MapGet("/desk-duty", async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
+            ConsultationQueries.DesksOf(by) is [] ? Rulebook.OfficerOnly : await duty.Read(by, cancellation));
+        api.MapPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetHours(by, asked)));
+        api.MapPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetRota(by, id, asked)));
     }
 
     private static async Task<Answer<DeskConsultationsView>> AtDesk(
-        Acting by, ConsultationQueries consultations, IOptions<ConsultationOptions> options, bool closed = false, CancellationToken cancellation = default)
+        Acting by, ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock, bool closed = false, CancellationToken cancellation = default)
     {
         var nodes = ConsultationQueries.DesksOf(by);
         return nodes.Length == 0
             ? Rulebook.OfficerOnly
-            : new DeskConsultationsView(Limit(options), await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation));
+            : new DeskConsultationsView(Limit(options), await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation), await consultations.LateBelow(by, clock.Now(), cancellation));
     }
 
     private static async Task<Answer<ConsultationPageView>> Page(
         string id, Acting by, ConsultationQueries consultations, IOptions<ConsultationOptions> options, IGrainFactory grains, TimeProvider clock,
-        CancellationToken cancellation)
+        OwnConsultations own, CancellationToken cancellation)
     {
         if (await consultations.Open(by, id, cancellation) is not { } it)
         {
@@ -68,7 +75,8 @@ public sealed class ConsultationRoutes : IRoutes
             officers = officers.Select(o => o with { Online = Array.BinarySearch(online, o.Member, StringComparer.Ordinal) >= 0 });
         }
 
-        return new ConsultationPageView(it, Limit(options), [.. officers], ConsultationEntryView.Of(entries));
+        var above = it.As == ConsultationSide.Member ? await consultations.DeskAbove(it, clock.Now(), cancellation) : null;
+        return new ConsultationPageView(it, Limit(options), [.. officers], ConsultationEntryView.Of(entries), await own.View(above, it.Member, cancellation));
     }
 
     private static async Task<Answer<ConsultationLogView>> Log(
@@ -126,14 +134,12 @@ public sealed class ConsultationRoutes : IRoutes
 /// <summary>What a member has asked, and whom they can ask.</summary>
 public sealed class OwnConsultations(ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock) : IFeature
 {
-    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation)
-    {
-        var desk = await consultations.Desk(member, clock.Now(), cancellation);
-        var officers = desk is null ? [] : await consultations.Officers(desk.Node, clock.Now(), cancellation);
-        return new OwnConsultationsView(
-            desk is null ? null : new DeskView(desk.Node, desk.NodeName, [.. officers.Where(o => o.Member != member)]),
-            ConsultationRoutes.Limit(options), await consultations.OfMember(member, cancellation));
-    }
+    public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation) => new(
+        await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation), ConsultationRoutes.Limit(options),
+        await consultations.OfMember(member, cancellation));
+
+    internal async Task<DeskView?> View(Desk? desk, string member, CancellationToken cancellation) => desk is null ? null
+        : new DeskView(desk.Node, desk.NodeName, [.. (await consultations.Officers(desk.Node, clock.Now(), cancellation)).Where(o => o.Member != member)]);
 }
 
 /// <summary>What every command on a consultation comes with.</summary>
@@ -177,9 +183,11 @@ public sealed record DeskView(string Node, string NodeName, DeskOfficer[] Office
 public sealed record OwnConsultationsView(DeskView? Desk, long LimitSeconds, Consultation[] Consultations);
 
 /// <summary>An officer's waiting list, longest wait first, or what is closed.</summary>
-public sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Consultations);
+/// <param name="LateBelow">How many questions at desks below have waited beyond the limit.</param>
+public sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Consultations, long LateBelow);
 
 /// <summary>One consultation with its latest entries.</summary>
-public sealed record ConsultationPageView(Consultation Consultation, long LimitSeconds, DeskOfficer[] Officers, ConsultationEntryView[] Entries);
+/// <param name="Above">For the member: whom they can also ask once the limit has passed.</param>
+public sealed record ConsultationPageView(Consultation Consultation, long LimitSeconds, DeskOfficer[] Officers, ConsultationEntryView[] Entries, DeskView? Above);
 
 public sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);

@@ -196,7 +196,7 @@ public enum NoticeKind
     TransferInvitation,
     /// <summary>A census waits for the member's answer.</summary>
     Census,
-    /// <summary>A consultation has waited for the officer beyond the limit.</summary>
+    /// <summary>A consultation waits for the officer, or the member's own has waited beyond the limit.</summary>
     Late,
     /// <summary>A gathering that was entered later lists the member as present.</summary>
     EnteredLate,

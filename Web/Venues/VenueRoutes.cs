@@ -24,6 +24,7 @@ public sealed class VenueRoutes : IRoutes
         api.MapPost("/venues/{id}/close", async (string id, CloseVenue asked, Acting by, VenueService venues) => Answers.Done(await venues.Close(by, id, asked)));
         api.MapPost("/venues/{id}/book", async (string id, BookVenue asked, Acting by, VenueBookings bookings) => ActivityRoutes.Made(await bookings.Book(by, id, asked))).Creates();
 
+        api.MapGet("/me/centre", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.CentreOf(by)));
         api.MapGet("/venue-bookings", async (Acting by, VenueQueries venues) => Answers.Ok(await venues.Own(by)));
         api.MapPost("/venue-bookings/{id}/decide", async (string id, DecideBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Decide(by, id, asked)));
         api.MapPost("/venue-bookings/{id}/cancel", async (string id, CancelBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Cancel(by, id, asked)));

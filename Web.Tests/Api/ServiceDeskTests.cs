@@ -1,0 +1,45 @@
+using System.Net;
+using Web.Tests.Support;
+
+namespace Web.Tests.Api;
+
+/// <summary>办事 over HTTP, for those who have no account: the visitor with a code, and the agency with a link.</summary>
+[Collection(PagesServer.Name)]
+public sealed class ServiceDeskTests(HubServer hub)
+{
+    private const string Code = "9KQ2M-0TX9Z-DA4RV-C0DE1";
+    private const string Link = "9KQ2M-0TX9Z-DA4RV-11NK1";
+
+    [Fact]
+    public async Task A_visitor_follows_a_request_by_code_and_an_agency_answers_by_its_link_until_that_is_revoked()
+    {
+        using var officer = await hub.CallAsync(Tenant.OfficerElsewhere);
+        using var outside = hub.Anonymous();
+        var agency = await IdAsync("/api/agencies", $$""" "node":"{{Tenant.Elsewhere}}","kind":"agency","name":"消防" """);
+        await DoAsync($"/api/agencies/{agency}/contacts", """ "name":"杨科长","phone":"" """);
+        var contact = (await officer.GetAsync("/api/agencies")).Json.GetProperty("agencies").EnumerateArray().Single(it => it.GetProperty("id").GetString() == agency)
+            .GetProperty("contacts")[0].GetProperty("id").GetString();
+        await DoAsync($"/api/agencies/{agency}/links", $$""" "contact":"{{contact}}","code":"{{Link}}" """);
+        var id = await IdAsync("/api/service-requests", $$""" "subject":"小店装修","text":"我的电话别给人","visitor":{"name":"陈先生","phone":"13800001111","code":"{{Code}}"} """);
+        await DoAsync($"/api/service-requests/{id}/parts", $$""" "agencies":["{{agency}}"],"text":"一层加隔断" """);
+
+        var parts = (await ByCodeAsync("/api/agency-link/parts", Link)).Expect(HttpStatusCode.OK);
+        Assert.Equal(["一层加隔断"], parts.Json.GetProperty("parts")[0].GetProperty("texts").EnumerateArray().Select(static it => it.GetProperty("text").GetString()));
+        Assert.DoesNotMatch("陈先生|13800001111|小店装修", parts.Text);
+        (await ByCodeAsync("/api/case-code", Link)).Expect(HttpStatusCode.NotFound);
+        (await ByCodeAsync("/api/agency-link/parts", Code)).Expect(HttpStatusCode.NotFound);
+
+        (await AnswerAsync()).Expect(HttpStatusCode.NoContent);
+        Assert.Equal("yes", (await ByCodeAsync("/api/case-code", Code)).Json.GetProperty("summary").GetProperty("parts")[0].GetProperty("outcome").GetString());
+        Assert.False((await ByCodeAsync("/api/case-code/service", Code)).Expect(HttpStatusCode.OK).Json.TryGetProperty("broker", out _));
+
+        await DoAsync($"/api/agencies/{agency}/links", $$""" "contact":"{{contact}}" """);
+        (await AnswerAsync()).Expect(HttpStatusCode.NotFound);
+
+        Task<Reply> PostAsync(string path, string fields) => officer.PostAsync(path, $$"""{"requestId":"{{Moves.Request()}}",{{fields}}}""");
+        async Task DoAsync(string path, string fields) => (await PostAsync(path, fields)).Expect(HttpStatusCode.NoContent);
+        async Task<string> IdAsync(string path, string fields) => (await PostAsync(path, fields)).Expect(HttpStatusCode.OK).Json.GetProperty("id").GetString()!;
+        Task<Reply> ByCodeAsync(string path, string code) => outside.PostAsync(path, $$"""{"code":"{{code}}"}""");
+        Task<Reply> AnswerAsync() => outside.PostAsync("/api/agency-link/answers", $$$"""{"code":"{{{Link}}}","part":{"requestId":"{{{Moves.Request()}}}","case":"{{{id}}}","answer":"yes"}}""");
+    }
+}
