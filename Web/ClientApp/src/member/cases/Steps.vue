@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { CaseStep, CaseView, TakeCaseStep } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { kindOf } from './kinds'
 import StepSheet from './StepSheet.vue'
 
 /** What the reader can do next. The hub says which steps these are. */
@@ -24,7 +25,7 @@ const ONE_TAP: CaseStep[] = ['accept', 'solved', 'take', 'release']
 const steps = computed(() => ORDER.filter((it) => props.view.may.includes(it)))
 const main = computed(() => {
   const { isMine, isPaused, state } = props.view.summary
-  if (!isMine) return undefined
+  if (!isMine || kindOf(props.view.summary.kind)?.leads?.(props.view)) return undefined
   if (!props.view.side) return state === 'filed' ? 'accept' : 'answer'
   return isPaused ? 'write' : undefined
 })

@@ -1,6 +1,6 @@
 import type { Component } from 'vue'
 import '@/services'
-import type { CaseKind, CaseSummary } from '@/shared/api/schema'
+import type { CaseKind, CaseSummary, CaseView } from '@/shared/api/schema'
 import { useWords } from '@/shared/i18n'
 
 /**
@@ -13,6 +13,8 @@ export interface Kind {
   part?: Component
   /** Says how a case stands, where the kind has better words than the engine. */
   standing?: (summary: CaseSummary) => string | undefined
+  /** The one thing to do is in the kind's own part, so none of the engine's steps is red. */
+  leads?: (view: CaseView) => boolean
 }
 
 const kinds = Object.entries(

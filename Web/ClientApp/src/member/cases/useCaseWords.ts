@@ -24,7 +24,7 @@ export function useCaseWords() {
     const next = it.isPaused ? 'paused' : it.isLate ? 'late' : it.state
     return (
       kindOf(it.kind)?.standing?.(it) ??
-      (it.nextAt ? t(`cases.next.${next}`, { who, day: lastDay(it.nextAt) }) : who)
+      (it.nextAt ? t(`cases.next.${next}`, { who, day: lastDay(it.nextAt) }) : it.nodeName)
     )
   }
 
