@@ -11,6 +11,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Either from '@/shared/pages/Either.vue'
+import AgencyClocks from '../agencies/AgencyClocks.vue'
+import Pools from '../agencies/Pools.vue'
 
 /** One list of all kinds, the earliest deadline first, and beside it the case that is chosen. */
 defineProps<{ id?: string }>()
@@ -43,6 +45,8 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
       <p v-if="lateBelow" class="quiet" data-testid="late-below">
         {{ t('cases.desk.lateBelow', { n: count(lateBelow) }) }}
       </p>
+      <Pools />
+      <AgencyClocks :cases="items ?? []" />
       <Stale :list="list" />
       <Loading v-if="!items && !refusal" :rows="5" />
       <StateBlock
@@ -60,6 +64,12 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
         />
       </ol>
       <button v-if="next" type="button" class="button" @click="list.more">{{ t('cases.desk.more') }}</button>
+      <RouterLink to="/services/requests?counter" class="link" data-testid="counter">{{
+        t('agencies.counter')
+      }}</RouterLink>
+      <RouterLink to="/org/agencies" class="link" data-testid="agencies">{{
+        t('agencies.title')
+      }}</RouterLink>
       <RouterLink to="/org/case-limits" class="link" data-testid="case-limits">{{
         t('cases.limits.title')
       }}</RouterLink>

@@ -9,6 +9,7 @@ export default [
     meta: {
       officer: true,
       split: true,
+      words: ['agencies'],
       tile: {
         order: 19,
         zh: ['诉求办理', '办事、申诉、调解和建议，最早到期的在前'],

@@ -25,6 +25,7 @@ const LISTS: Partial<Record<MatterView['kind'], string>> = {
   leaver: '/org/leavers',
   lesson: '/org/lessons',
   passphrase: '/org/sealed',
+  pool: '/org/cases',
   sealed: '/org/sealed',
   study: '/org/study',
   term: '/org/offices',

@@ -248,6 +248,12 @@ const words: typeof zh = {
     line: 'Only that one message is shown',
   },
   consultation: { one: 'A question: {title}', many: '{n} questions to answer', act: 'Answer', line: '' },
+  pool: {
+    one: 'Invite {title} to explain a service?',
+    many: '{n} services could be explained at a gathering',
+    act: 'Look',
+    line: 'Several people have asked for the same thing',
+  },
   passphrase: {
     one: 'You have no inspector’s passphrase yet',
     many: 'You have no inspector’s passphrase yet',

@@ -211,6 +211,12 @@ export default {
   },
   consultation: { one: '有人问：{title}', many: '{n} 个提问等答复', act: '答复', line: '' },
   correction: { one: '1 条更正申请待核对', many: '{n} 条更正申请待核对', act: '核对', line: '' },
+  pool: {
+    one: '请{title}来讲一次？',
+    many: '{n} 项办事可以请人来讲一次',
+    act: '去看看',
+    line: '不少人在问同一件事',
+  },
   passphrase: {
     one: '你还没有设纪检口令',
     many: '你还没有设纪检口令',

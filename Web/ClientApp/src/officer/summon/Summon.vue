@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
-import { useRouter } from 'vue-router'
+import { useRoute, useRouter } from 'vue-router'
 import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
 import { get } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
@@ -21,6 +21,7 @@ import { useSession } from '@/shared/stores/session'
 import TooLong from '@/shared/components/TooLong.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useWide } from '@/shared/components/useWide'
+import { settlePool } from '../agencies/settlePool'
 import AgendaEditor from './AgendaEditor.vue'
 import Delegation from './Delegation.vue'
 import Expected from './Expected.vue'
@@ -36,6 +37,8 @@ const MANY = 100
 const { t, term, count, dayClock } = useFormat()
 const beside = useWide(1200)
 const router = useRouter()
+/** A proposal of the service desk comes filled in. */
+const filled = useRoute().query as { node?: string; topic?: string; pool?: string }
 const now = useNowStore()
 const session = useSession()
 const nodes = shallowRef<SummonNode[]>()
@@ -46,9 +49,9 @@ const id = gatheringId()
 const nodeId = ref('')
 const subtree = ref(true)
 const type = ref<GatheringType>('flash')
-const topic = ref('')
+const topic = ref(filled.topic ?? '')
 const minutes = ref(DEFAULT_MINUTES)
-const planned = ref(false)
+const planned = ref(!!filled.pool)
 const opensAt = ref(toField(serverNow() + LEAD_MS))
 const activists = ref(false)
 const guests = ref(false)
@@ -108,7 +111,7 @@ const said = computed(() => topic.value.trim() || term('type', type.value))
 async function load() {
   try {
     nodes.value = await readSummonNodes()
-    const own = nodes.value.find((it) => it.id === session.me?.offices[0]?.node)
+    const own = nodes.value.find((it) => it.id === (filled.node ?? session.me?.offices[0]?.node))
     nodeId.value = (own ?? nodes.value[0])?.id ?? ''
   } catch (error) {
     loadRefusal.value = refusalOf(error)
@@ -122,6 +125,8 @@ const asking = ref(false)
 async function send() {
   const brief = await summon({ id, node: nodeId.value, subtree: below.value, ...wanted.value! })
   now.put(brief)
+  // Where this fails, the proposal stays on the desk and can be put away there.
+  if (filled.pool) await settlePool(filled.pool).catch(() => undefined)
   await router.replace(brief.state === 'open' ? `/room/${brief.id}` : `/meeting/${brief.id}`)
 }
 const { busy, refusal, submit: sendNow } = useSubmit(send)

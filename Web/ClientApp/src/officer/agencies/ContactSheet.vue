@@ -1,0 +1,26 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { post } from '@/shared/api/http'
+import type { AgencyContact } from '@/shared/api/schema'
+import EntrySheet from './EntrySheet.vue'
+
+const props = defineProps<{ agency: string; contact?: AgencyContact }>()
+const { id, name = '', phone = '' } = props.contact ?? {}
+const form = reactive({ id, name, phone })
+const save = (asked: { requestId: string; removed: boolean }) =>
+  post('/api/agencies/{id}/contacts', { ...asked, ...form }, { id: props.agency })
+</script>
+
+<template>
+  <EntrySheet :title="contact?.name ?? $t('agencies.do.contact')" :exists="!!contact" :save="save">
+    <label class="field">
+      <span>{{ $t('agencies.person') }}</span>
+      <input v-model="form.name" class="input" maxlength="40" required data-testid="contact-name" />
+    </label>
+    <label class="field">
+      <span>{{ $t('agencies.phone') }}</span>
+      <input v-model="form.phone" type="tel" class="input" maxlength="40" />
+    </label>
+    <p class="small quiet">{{ $t('agencies.contactHint') }}</p>
+  </EntrySheet>
+</template>
