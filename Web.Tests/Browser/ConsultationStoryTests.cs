@@ -112,6 +112,9 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await member.At("consultation-reopen").ClickAsync();
         await member.ConsultAsync("周末也可以交吗？");
         await Expect(deputy.At("consultation-message")).ToHaveCountAsync(5);
+        // Only a message stops the clock.
+        await Expect(deputy.At("consultation-close")).ToHaveCountAsync(0);
+        await deputy.ConsultAsync("可以。");
         await deputy.At("consultation-close").ClickAsync();
         await deputy.AnswerAsync();
         await member.At("consultation-yes").ClickAsync();

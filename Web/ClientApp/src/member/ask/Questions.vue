@@ -7,6 +7,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useConsultations } from '@/shared/stores/consultations'
 import AskForm from './AskForm.vue'
+import Centre from './Centre.vue'
 import QuestionRow from './QuestionRow.vue'
 
 /** A member's own questions, and who answers a new one. */
@@ -74,6 +75,7 @@ onMounted(lists.load)
           </li>
         </ul>
       </section>
+      <Centre />
     </template>
   </div>
 </template>

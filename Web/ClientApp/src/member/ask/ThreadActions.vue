@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { close, handOver, rate, reopen, take } from '@/shared/api/consultations'
+import { close, handOver, rate, refer, reopen, take } from '@/shared/api/consultations'
 import type { Consultation } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
 import HandOverSheet from './HandOverSheet.vue'
+import Overdue from './Overdue.vue'
 import type { ThreadView } from './useThread'
 
 /** What each side may do with the thread as it stands; the hub decides anew whatever is shown here. */
@@ -56,6 +57,7 @@ async function settle() {
     <p v-if="officer && !open && item.helped != null" class="notice small" data-testid="consultation-helped">
       {{ t(item.helped ? 'ask.saidYes' : 'ask.saidNo') }}
     </p>
+    <Overdue v-if="item.hasChosen != null" :thread="thread" :item="item" />
     <div class="row actions">
       <template v-if="officer && open">
         <button
@@ -76,9 +78,25 @@ async function settle() {
         >
           {{ t('ask.handOver') }}
         </button>
+        <button
+          v-if="mine || !item.officer"
+          type="button"
+          class="button slim"
+          data-testid="consultation-refer"
+          @click="act(() => refer(id))"
+        >
+          {{ t('ask.refer') }}
+        </button>
       </template>
+      <RouterLink
+        v-if="!officer && open"
+        :to="`/services/requests?question=${id}`"
+        class="button slim"
+        data-testid="consultation-convert"
+        >{{ t('ask.convert') }}</RouterLink
+      >
       <button
-        v-if="open && mine"
+        v-if="open && mine && !(officer && item.waitingSince)"
         type="button"
         class="button slim"
         data-testid="consultation-close"

@@ -1,6 +1,7 @@
 import { computed, onMounted, onUnmounted, ref, shallowRef, triggerRef, watch } from 'vue'
 import { markRead, readConsultation, readEntries } from '@/shared/api/consultations'
 import { refusalOf } from '@/shared/api/refusal'
+import type { DeskView } from '@/shared/api/schema'
 import type { Consultation, ConsultationAck, DeskOfficer, Refusal } from '@/shared/api/wire'
 import { useEvent } from '@/shared/live/useEvent'
 import { useConsultations } from '@/shared/stores/consultations'
@@ -15,6 +16,7 @@ export function useThread(id: string) {
   const lists = useConsultations()
   const consultation = shallowRef<Consultation>()
   const officers = shallowRef<DeskOfficer[]>([])
+  const above = shallowRef<DeskView>()
   const limitSeconds = ref(0)
   const refusal = ref<Refusal>()
   const log = shallowRef(new ThreadLog())
@@ -25,6 +27,7 @@ export function useThread(id: string) {
     try {
       const page = await readConsultation(id)
       officers.value = page.officers
+      above.value = page.above
       limitSeconds.value = page.limitSeconds
       log.value.reset(page.entries)
       refusal.value = undefined
@@ -119,6 +122,7 @@ export function useThread(id: string) {
   return {
     consultation,
     officers,
+    above,
     limitSeconds,
     refusal,
     acting,

@@ -158,7 +158,7 @@ const words: typeof zh = {
   transfer: 'There is news about your transfer to “{title}”',
   transferInvitation: 'You are invited to transfer your membership to “{title}”',
   census: 'A question waits for your answer: “{title}”',
-  late: 'The question “{title}” has waited for longer than the limit. Please answer it soon',
+  late: 'The question “{title}” is waiting for a reply',
   term: 'Your term as {role} ended on {day}',
 }
 export default words

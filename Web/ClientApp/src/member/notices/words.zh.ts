@@ -146,6 +146,6 @@ export default {
   transfer: '转往“{title}”的组织关系有新进展',
   transferInvitation: '支部请你把组织关系转入“{title}”',
   census: '“{title}”等你回答',
-  late: '咨询“{title}”已超过答复时限，请尽快答复',
+  late: '咨询“{title}”还在等答复',
   term: '你的{role}任期已于 {day} 届满',
 }

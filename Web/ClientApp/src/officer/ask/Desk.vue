@@ -10,6 +10,7 @@ import WaitingRow from '@/shared/pages/WaitingRow.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useConsultations } from '@/shared/stores/consultations'
 import QuestionRow from '@/member/ask/QuestionRow.vue'
+import LateBelow from './LateBelow.vue'
 
 /** The waiting list of an officer: live, longest wait first. */
 const { t } = useFormat()
@@ -54,6 +55,7 @@ watch(closed, load)
       :off="[t('ask.open'), 'desk-open']"
       :on="[t('ask.closedTab'), 'desk-closed']"
     />
+    <LateBelow />
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!shown" as="waiting" />
     <StateBlock
@@ -85,5 +87,8 @@ watch(closed, load)
         <QuestionRow :item="it" :limit-seconds="lists.limitSeconds" />
       </li>
     </ul>
+    <RouterLink to="/org/desk-duty" class="link" data-testid="desk-duty">{{
+      t('ask.duty.title')
+    }}</RouterLink>
   </div>
 </template>

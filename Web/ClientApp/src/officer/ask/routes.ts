@@ -14,4 +14,5 @@ export default [
       },
     },
   },
+  { path: '/org/desk-duty', component: () => import('./Duty.vue'), meta: { officer: true } },
 ] satisfies RouteRecordRaw[]

@@ -14,6 +14,7 @@ export const ask = (question: Ask) => post('/api/consultations', question)
 export const take = (id: string) => post('/api/consultations/{id}/take', {}, { id })
 export const handOver = (id: string, to: string) => post('/api/consultations/{id}/hand-over', { to }, { id })
 export const close = (id: string) => post('/api/consultations/{id}/close', {}, { id })
+export const refer = (id: string) => post('/api/consultations/{id}/refer', {}, { id })
 export const reopen = (id: string) => post('/api/consultations/{id}/reopen', {}, { id })
 export const rate = (id: string, helped: boolean) =>
   post('/api/consultations/{id}/rating', { helped }, { id })

@@ -1,0 +1,13 @@
+<script setup lang="ts">
+import { readDesk } from '@/shared/api/consultations'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** All that the level above learns of questions that it was not asked: a number. */
+const { data } = useLoaded(() => readDesk(false))
+</script>
+
+<template>
+  <p v-if="data?.lateBelow" class="quiet" data-testid="late-below">
+    {{ $t('ask.lateBelow', { n: data.lateBelow }) }}
+  </p>
+</template>
