@@ -16,7 +16,7 @@ internal static class PicturesCommand
     private static readonly (int Who, string[] Screens)[] Shots =
     [
         (1, ["/", "/room/LIVE", "/minutes/OVER", "/branch/BRANCH", "/chat/CHAT", "/points", "/me", "/me/life", "/me/rights", "/me/privacy", "/me/month", "/me/work", "/me/data", "/me/programs", "/ask", "/transfer", "/transfer/new",
-            "/services", "/services/appeal", "/services/code", "/services/mediation", "/services/suggest", "/services/forum", "/card/new", "/groups", "/groups/find", "/groups/new/virtual", "/register", "/find", "/search", "/declare", "/declare/status", "/password", "/forgot",
+            "/services", "/services/requests", "/services/appeal", "/services/code", "/services/mediation", "/services/suggest", "/services/forum", "/card/new", "/groups", "/groups/find", "/groups/new/virtual", "/register", "/find", "/search", "/declare", "/declare/status", "/password", "/forgot",
             "/activities/all", "/activities/all/ac-demo-aid", "/activities/all/ac-demo-bid", "/activities/venues", "/activities/venues/vn-demo", "/services/appointments", "/services/appointments/dd-demo", "/activities/projects", "/activities/projects/pj-demo-long", "/activities/volunteering"]),
         (4, ["/org", "/org/meetings", "/org/ledger", "/org/forms", "/org/bulletins", "/org/results", "/org/figures",
             "/org/year", "/org/year/BRANCH/talks", "/org/unseen/BRANCH", "/summon", "/console/LIVE", "/hall/LIVE", "/console/OVER", "/desk", "/org/transfers", "/org/pocket", "/org/cards", "/org/members", "/org/birthdays",
@@ -24,7 +24,7 @@ internal static class PicturesCommand
         (6, ["/org/assessment", "/org/criteria", "/org/audits/ba-demo", "/org/tasks/tb-demo", "/org/files",
             "/org/year", "/org/duty-policy", "/org/tree", "/org/enterprises", "/org/coverage", "/org/instructors", "/org/visits", "/stats", "/census", "/org/unit-transfer", "/org/filings", "/org/texts", "/org/report-policy", "/org/case-limits", "/operate"]),
         (10, ["/org/sealed"]),
-        (0, ["/org/cases"]),
+        (0, ["/org/agencies", "/org/desk-duty", "/org/cases"]),
         (6, ["/org/contracts", "/org/attestations", "/org/selections/sl-demo", "/selections"]),
     ];
 

@@ -128,6 +128,7 @@ internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignI
         await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
         await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
         await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
+        await new DemoRequests(services).FileAsync([.. people.Where(static who => who.Offices.Length == 0)]);
         await DemoRecords.AskAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));
         var assessed = Task.Run(() => DemoAssessments.ConfirmAsync(services, _secretary.Node), stopping);
         foreach (var (nth, line) in DemoTalk.Later.Index())

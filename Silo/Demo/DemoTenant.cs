@@ -53,6 +53,7 @@ internal static class DemoTenant
         await DemoDevelopment.RecordAsync(database, plan);
         await DemoDues.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await DemoVotes.RecordAsync(database, plan, registered.Node, TimeProvider.System.GetUtcNow());
+        await DemoDirectory.RecordAsync(database, plan, TimeProvider.System.GetUtcNow());
         await DemoCoverage.RecordAsync(database, plan);
         await DemoTraining.RecordAsync(database, plan, registered, TimeProvider.System.GetUtcNow());
         await new DemoActivities(plan, registered, TimeProvider.System.GetUtcNow()).RecordAsync(database);

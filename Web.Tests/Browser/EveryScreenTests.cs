@@ -26,14 +26,14 @@ public sealed class EveryScreenTests(DemoHub hub)
         "/org/elections", "/org/approvals", "/elections/el-demo-above",
         "/org/offices", "/org/members", "/org/birthdays", "/org/development", "/org/voting", "/org/late-entry", "/org/declarations", "/org/import", "/org/export", "/org/corrections", "/org/filings",
         "/org/audit", "/org/virtual", "/org/texts", "/operate", "/desk", "/summon", "/org/study", "/org/chats", "/org/lessons",
-        "/org/cases", "/org/case-limits", "/org/report-policy", "/org/year", "/org/duty-policy",
+        "/org/cases", "/org/agencies", "/org/desk-duty", "/org/case-limits", "/org/report-policy", "/org/year", "/org/duty-policy",
         "/org/hours", "/org/classes", "/org/classes/edit",
         "/org/volunteering", "/org/rota", "/activities/all/ac-demo-bid", "/activities/all/ac-demo-aid",
     ];
 
     private static readonly string[] Members =
     [
-        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/services/suggest", "/services/forum", "/services", "/services/appeal", "/services/code", "/me/work", "/me/life", "/me/programs",
+        "/study/lessons", "/study/lessons/new", "/study/lessons/y-demo000000000000000000", "/services/suggest", "/services/forum", "/services", "/services/requests", "/services/appeal", "/services/code", "/me/work", "/me/life", "/me/programs",
         "/", "/study", "/study/quiz", "/study/choices", "/study/articles", "/study/s-demo000000000000000008", "/points", "/me", "/me/rights", "/me/privacy", "/me/notices", "/me/account", "/me/reading", "/me/month", "/me/data", "/ask", "/transfer", "/transfer/new", "/card/new", "/groups",
         "/me/dues", "/branch/funds", "/groups/find", "/groups/new/virtual", "/groups/new/life", "/register", "/find", "/search", "/declare", "/declare/status", "/guest/g-none", "/password", "/forgot", "/accessibility",
         $"/meeting/{Planned}", "/decisions", $"/check-in/{Planned}",
