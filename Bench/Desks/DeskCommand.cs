@@ -9,10 +9,11 @@ namespace Bench.Desks;
 /// <summary>What 工作台 and a form cost.</summary>
 /// <param name="BusyP95Ms">The root's desk while the hub still works out the duties of what was imported.</param>
 /// <param name="CityP95Ms">The desk of a secretary who has to act for everything between the city and its branches.</param>
+/// <param name="FiguresMs">The first look at the root's figures of a period; likewise its coverage and its assessment.</param>
 /// <param name="IssueS">Issuing a form to all branches of one city.</param>
 /// <param name="SendS">From its deadline until all of them have sent themselves.</param>
 internal sealed record DeskFigures(
-    int Nodes, int Members, double BusyP95Ms, double RootP50Ms, double RootP95Ms, double CityP95Ms, double FiguresMs, int Branches, double IssueS, double SendS);
+    int Nodes, int Members, double BusyP95Ms, double RootP50Ms, double RootP95Ms, double CityP95Ms, double FiguresMs, double CoverageMs, double AssessmentMs, int Branches, double IssueS, double SendS);
 
 /// <summary><c>desk</c>: 工作台 at the root of a province, and a form for one of its cities.</summary>
 internal static class DeskCommand
@@ -72,9 +73,10 @@ internal static class DeskCommand
         var issue = watch.Elapsed.TotalSeconds;
         var (above, below) = (await ReadAsync(root), await ReadAsync(city));
 
-        watch.Restart();
-        await http.GetAsync(root, $"/api/nodes/{root.Node}/figures?period={month}", cancellation);
-        var figures = watch.Elapsed.TotalMilliseconds;
+        await UntilAsync($"select 1 - count(*) from district_run where seq >= 0");
+        await UntilAsync($"select count(*) from district d where not exists (select 1 from district_tally t where t.name = 'pockets' and t.path = d.path)");
+        var (figures, coverage, assessment) = (
+            await LookAsync($"/api/nodes/{root.Node}/figures?period={month}"), await LookAsync($"/api/coverage?node={root.Node}"), await LookAsync($"/api/nodes/{root.Node}/assessment"));
 
         // The deadline is brought forward, because the hub's clock is the machine's.
         await database.Execute($"update report_form set due_at = {DateTimeOffset.UtcNow} where id = {form}", cancellation);
@@ -82,7 +84,7 @@ internal static class DeskCommand
         Sql unsent = $"select count(*) from report where form = {form} and sent_at is null";
         await UntilAsync(unsent);
         return new DeskFigures(
-            plan.Nodes, plan.Members, At(busy, 0.95), At(above, 0.5), At(above, 0.95), At(below, 0.95), Math.Round(figures),
+            plan.Nodes, plan.Members, At(busy, 0.95), At(above, 0.5), At(above, 0.95), At(below, 0.95), figures, coverage, assessment,
             await database.First<int>($"select count(*) from report where form = {form}", cancellation), Math.Round(issue, 2), Math.Round(watch.Elapsed.TotalSeconds, 2));
 
         async Task<double[]> ReadAsync(Signed by)
@@ -96,6 +98,13 @@ internal static class DeskCommand
             }
 
             return [.. times.Order()];
+        }
+
+        async Task<double> LookAsync(string path)
+        {
+            var started = Stopwatch.GetTimestamp();
+            await http.GetAsync(root, path, cancellation);
+            return Math.Round(Stopwatch.GetElapsedTime(started).TotalMilliseconds);
         }
 
         async Task UntilAsync(Sql left)

@@ -61,7 +61,7 @@ internal sealed class District(GrainsOverStorage hub)
     {
         var shares = await hub.Services.GetServices<IFigures>().Single(it => it.Defines.Any(defined => defined.Id == figure.Id))
             .Shares(figure, (node ?? Root).Path, period ?? Period.Of(Cycle.Quarter, Today), default);
-        return (shares.Sum(static it => it.Numerator), shares.Sum(static it => it.Denominator));
+        return NodeShare.Sum(shares);
     }
 
     /// <summary>Moves the clock on to noon of the first day of the next period, so that no test runs into the end of one.</summary>

@@ -141,7 +141,7 @@ public abstract class GapSuite(GrainsOverStorage hub)
         Assert.Single(await Lines());
         hub.Clock.Advance(TimeSpan.FromDays(1));
         Assert.Contains("口袋 NotSeen 支部书记", await Lines());
-        Assert.Equal(2, (await it.Get<GapLists>().Counts(it.Root.Path, hub.Clock.GetUtcNow())).Members);
+        Assert.Equal(2, (await it.Get<GapLists>().Counts(it.Root.Path)).Counts.Single().Members);
         await PresentAsync(it, pocket.Id);
         Assert.Single(await Lines());
 

@@ -127,7 +127,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal(Rulebook.TieHeld, (await it.TieAsync(large[0], it.Secretary)).Refusal);
         await it.TieAsync(social[0], it.Secretary);
         Assert.Empty(await Missing());
-        Assert.Equal([new(TieKind.Instructor, 1, 1), new(TieKind.Committee, 1, 2)], (await ties.Counts(it.Root.Path, hub.Clock.GetUtcNow())).OrderBy(static count => count.Kind).ToArray<TieCount>());
+        Assert.Equal([new(TieKind.Instructor, 1, 1), new(TieKind.Committee, 1, 2)], TieTally.Counts((await ties.Counts(it.Root.Path)).Counts).OrderBy(static count => count.Kind).ToArray<TieCount>());
 
         async Task<IEnumerable<(int, int)>> Missing() => (await ties.Holders(it.Root.Path, true, ListMark.Parse(null))).Select(static one => (one.MissingLarge, one.MissingSocial));
     }

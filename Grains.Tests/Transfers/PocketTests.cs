@@ -56,7 +56,7 @@ public abstract partial class PocketTests(GrainsOverStorage hub)
 
         Assert.Equal(expected, paged);
         Assert.Equal(2, (await pockets.People(officer, town.East.Path, Relation.Pocket, null, now)).Lines.Length);
-        var figures = await pockets.Figures(town.Root.Path, TimeProvider.System.GetUtcNow());
+        var figures = await pockets.Figures(town.Root.Path);
         Assert.Equal((3, 2, 1), (figures.Elsewhere[Relation.Pocket], figures.Elsewhere[Relation.Unknown], figures.Elsewhere[Relation.TemporaryLetter]));
         Assert.Equal((6, 5), (figures.NeverStarted, figures.LongAway));
     }

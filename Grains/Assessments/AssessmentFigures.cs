@@ -1,3 +1,4 @@
+using Grains.Districts;
 using Grains.Gatherings;
 using Grains.Statistics;
 using Grains.Time;
@@ -21,29 +22,29 @@ public sealed class AssessmentFigures(HubDatabase database, WorkingDays workingD
 
     public IReadOnlyList<Definition> Defines { get; } = [PostsFilled, FlagsInTime];
 
-    public Task<IReadOnlyList<NodeShare>> Shares(Definition figure, string path, Period period, CancellationToken cancellation) =>
-        figure == PostsFilled ? Posts(path, period, cancellation) : Flags(path, period, cancellation);
+    public Task<IReadOnlyList<NodeShare>> Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>
+        figure == PostsFilled ? Posts(stretch, period, cancellation) : Flags(stretch, period, cancellation);
 
-    private async Task<IReadOnlyList<NodeShare>> Posts(string path, Period period, CancellationToken cancellation)
+    private async Task<IReadOnlyList<NodeShare>> Posts(Stretch stretch, Period period, CancellationToken cancellation)
     {
         var (begins, last) = (period.Begins(calendar), new[] { period.Ends(calendar).AddMilliseconds(-1), clock.Now() }.Min());
         var rows = await database.Query<(string Node, string Path, long Filled, long Posts)>($"""
             select n.id, n.path, count(distinct case when coalesce(o.ended_at, o.until, {long.MaxValue}) > {last} then o.role end),
                 1 + count(distinct case when o.role <> 'Secretary' then o.role end)
             from node n left join office o on o.node = n.id and o.role in {Oversight.CommitteeRoles} and o.since <= {last} and coalesce(o.ended_at, o.until, {long.MaxValue}) > {begins}
-            where n.path >= {path} and n.path < {Paths.End(path)} and n.kind in ('Branch', 'JointBranch') and n.created_at <= {last}
+            where {stretch.Holds} and n.kind in ('Branch', 'JointBranch') and n.created_at <= {last}
                 and (n.dissolved_at is null or n.dissolved_at > {last})
             group by n.id, n.path
             """, cancellation);
         return last < begins ? [] : [.. rows.Select(static it => new NodeShare(it.Node, it.Path, it.Filled, it.Posts))];
     }
 
-    private async Task<IReadOnlyList<NodeShare>> Flags(string path, Period period, CancellationToken cancellation)
+    private async Task<IReadOnlyList<NodeShare>> Flags(Stretch stretch, Period period, CancellationToken cancellation)
     {
         var now = clock.Now();
         var flags = await database.Query<(string Node, string Path, DateTimeOffset At, long? DecidedAt)>($"""
             select n.id, n.path, f.at, f.decided_at from node n join flag_time f on f.node = n.id
-            where n.path >= {path} and n.path < {Paths.End(path)} and f.at >= {period.Begins(calendar)} and f.at < {period.Ends(calendar)}
+            where {stretch.Holds} and f.at >= {period.Begins(calendar)} and f.at < {period.Ends(calendar)}
             """, cancellation);
         return
         [

@@ -52,12 +52,12 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
         var last = schemes.Running.Previous;
         var period = asked ?? (await database.First<long>($"select created_at from node where id = {id}", cancellation) <= last.Begins(calendar).Ms() ? last : schemes.Running);
         var rows = await Rows(id, period, cancellation);
-        var all = await Assess(node, rows, period, cancellation);
+        var (asOf, all) = await Assess(node, rows, period, exact: false, cancellation);
         var (own, below) = (all.FirstOrDefault(it => it.Node == id), all.Where(it => it.Node != id).ToArray());
         var waiting = period == last && Rights.AskPersonnel(by, node.Path) is null ? below.Where(static it => it.ConfirmedAt is null).ToArray() : [];
         var isAbove = own is not null && Rights.AskSuperior(by, node.Path) is null;
         return new AssessmentView(
-            id, node.Name, node.Parent is { } parent && await oversight.Open(by, parent) is not null ? parent : null, period.Id, clock.Now(), ConfirmBy(period), own,
+            id, node.Name, node.Parent is { } parent && await oversight.Open(by, parent) is not null ? parent : null, period.Id, asOf, ConfirmBy(period), own,
             isAbove && own!.ConfirmedAt is null && IsOpen(period) && by.Offices.All(it => it.Node != id), isAbove, await Sectors(node, period, cancellation),
             [.. below.Skip(from).Take(Paging.Default)], below.Length, waiting.Length, waiting.Count(static it => it.Rises));
     }
@@ -122,18 +122,19 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
             """, cancellation)).Where(it => period == schemes.Running || it.Body is not null || it.CreatedAt <= period.Begins(calendar)),
     ];
 
-    internal async Task<Assessed[]> Assess(NodeRow above, AssessedRow[] rows, Period period, CancellationToken cancellation = default)
+    internal async Task<(DateTimeOffset AsOf, Assessed[] All)> Assess(NodeRow above, AssessedRow[] rows, Period period, bool exact, CancellationToken cancellation = default)
     {
         var scheme = (await schemes.Of(Schemes.Territorial, period))!;
-        var live = await scoring.Of([.. rows.Where(static it => it.Body is null).Select(static it => it.Id)], above.Path, scheme, Schemes.Territorial, period, cancellation);
-        return Array.ConvertAll(rows, it =>
+        var (asOf, live) = await scoring.Of(
+            [.. rows.Where(static it => it.Body is null).Select(static it => (it.Id, it.Path))], above.Path, scheme, Schemes.Territorial, period, exact, cancellation);
+        return (asOf, Array.ConvertAll(rows, it =>
         {
             var score = it.Body is null ? live[it.Id] : JsonSerializer.Deserialize<Score>(it.Body)!;
             int? earned = score.Tenths is { } tenths ? scheme.StarsFor(tenths) : null;
             // A star that was taken since is not given back by a half-year that was over before.
             var rises = it.Body is null && period == schemes.Running.Previous && earned > it.Stars && !(it.LostAt >= period.Ends(calendar));
             return new Assessed(it.Id, it.Name, it.Stars, score, earned, rises, it.ProposesAudit, it.ConfirmedBy, it.ConfirmedAt, it.OpenFindings);
-        });
+        }));
     }
 
     /// <summary>Those that a version names and that are still on the office's line.</summary>
@@ -162,5 +163,5 @@ public sealed class AssessmentQueries(HubDatabase database, Oversight oversight,
     }
 
     private async Task<SectorScore> Score(string sector, string name, NodeRow node, Scheme scheme, Period period, CancellationToken cancellation) =>
-        new(sector, name, node.Id, node.Name, (await scoring.Of([node.Id], node.Path, scheme, sector, period, cancellation))[node.Id]);
+        new(sector, name, node.Id, node.Name, (await scoring.Of([(node.Id, node.Path)], node.Path, scheme, sector, period, cancellation: cancellation)).Scores[node.Id]);
 }

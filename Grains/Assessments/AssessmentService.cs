@@ -68,7 +68,7 @@ public sealed class AssessmentService(CommandRunner commands, HubDatabase databa
         }
 
         var changes = Oversight.Tell([.. rows.Select(static it => it.Id)], by.Member).Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
-        foreach (var (row, it) in rows.Zip(await queries.Assess(node!, rows, period)))
+        foreach (var (row, it) in rows.Zip((await queries.Assess(node!, rows, period, exact: true)).All))
         {
             changes.May(Settled(row.Id)).Must(Confirmed(row.Id, period, it.Score, it.Earned < it.Stars, by.Member, now));
             if (it.Rises)

@@ -9,8 +9,11 @@ public sealed record Counted(string Definition, long Numerator, long Denominator
     /// <summary>Tenths of a percent. Null where there is nothing to divide by.</summary>
     public int? Tenths => Score.Divide(Numerator * 1_000, Denominator);
 
-    public static Counted Sum(string definition, IReadOnlyCollection<NodeShare> shares) =>
-        new(definition, shares.Sum(static it => it.Numerator), shares.Sum(static it => it.Denominator));
+    public static Counted Sum(string definition, IEnumerable<NodeShare> shares)
+    {
+        var (numerator, denominator) = NodeShare.Sum(shares);
+        return new(definition, numerator, denominator);
+    }
 }
 
 /// <summary>What the level above made of a criterion that cannot be measured, and the fact that it names.</summary>

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Districts;
 using Grains.Duties;
 using Grains.Enterprises;
 using Grains.Statistics;
@@ -62,9 +63,9 @@ public sealed class EffectiveCoverage(HubDatabase database, DutyQueries duties, 
         select count(*) from enterprise e join node n on n.id = e.node where e.id = {enterprise} and {new CoverageTerms(duties, calendar, LastQuarter(now), now, 0).HasDues}
         """) > 0;
 
-    public async Task<IReadOnlyList<CoverageCell>> Cells(string path, DateTimeOffset now)
+    public async Task<IReadOnlyList<CoverageCell>> Cells(Stretch stretch, DateTimeOffset now)
     {
-        var terms = await Terms(path, now);
+        var terms = await Terms(stretch.From, now);
         // The limit keeps the database from working a condition out again for each sum that names it.
         return await database.Query<CoverageCell>($"""
             select kind, large, count(*) as running, count(covered) as covered, count(effective) as effective, count(worked) as worked,
@@ -72,29 +73,26 @@ public sealed class EffectiveCoverage(HubDatabase database, DutyQueries duties, 
             from (
                 select e.kind, e.large, case when {CoverageTerms.IsCovered} then 1 end as covered, case when {terms.IsEffective} then 1 end as effective,
                     case when {terms.IsWorked} then 1 end as worked, case when {terms.HasDues} then 1 end as dues
-                {Running(path)} limit {long.MaxValue}) units
+                {Running(stretch)} limit {long.MaxValue}) units
             group by kind, large
             """);
     }
 
     /// <summary>A period has the figures of its last moment, or of now while it runs.</summary>
-    async Task<IReadOnlyList<NodeShare>> IFigures.Shares(Definition figure, string path, Period period, CancellationToken cancellation)
+    async Task<IReadOnlyList<NodeShare>> IFigures.Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation)
     {
         var (now, ends) = (clock.Now(), period.Ends(calendar));
-        var terms = ends > now ? await Terms(path, now) : await Terms(path, ends.AddMilliseconds(-1)) with { Quarter = LastQuarter(ends) };
-        // Without dues in the hub there is only the figure that is named after gatherings.
-        if (figure == CoverageFigures.Effective && await database.First<string>($"select e.id {Running(path)} and {terms.HasDues} limit 1", cancellation) is null)
-        {
-            return [];
-        }
-
+        var terms = ends > now ? await Terms(stretch.From, now) : await Terms(stretch.From, ends.AddMilliseconds(-1)) with { Quarter = LastQuarter(ends) };
         var counts = figure == CoverageFigures.Work ? terms.IsWorked : figure == CoverageFigures.Effective ? terms.IsEffective : terms.Gathered;
-        return await database.Query<NodeShare>(
-            $"select n.id as node, n.path, count(case when {counts} then 1 end) as numerator, count(*) as denominator {Running(path)} group by n.path, n.id", cancellation);
+        // Without dues in the hub there is only the figure that is named after gatherings.
+        var measured = figure == CoverageFigures.Effective ? terms.HasDues : $"1 = 1";
+        var rows = await database.Query<(string Node, string Path, long Numerator, long Denominator, long Measured)>(
+            $"select n.id, n.path, count(case when {counts} then 1 end), count(*), count(case when {measured} then 1 end) {Running(stretch)} group by n.path, n.id", cancellation);
+        return [.. rows.Select(static it => new NodeShare(it.Node, it.Path, it.Numerator, it.Denominator) { Unmeasured = it.Measured == 0 })];
     }
 
     internal async Task<CoverageTerms> Terms(string path, DateTimeOffset at) =>
         new(duties, calendar, LastQuarter(at), at, (await policies.On(path, calendar.DateOf(at))).MassMonths);
 
-    private static Sql Running(string path) => $"from node n cross join enterprise e where {Subtree.Below(path)} and e.node = n.id and e.state = 'Active'";
+    private static Sql Running(Stretch stretch) => $"from node n cross join enterprise e where {Subtree.Below(stretch)} and e.node = n.id and e.state = 'Active'";
 }

@@ -1,3 +1,4 @@
+using Grains.Districts;
 using Storage;
 using Storage.Queries;
 
@@ -6,7 +7,7 @@ namespace Grains.Coverage;
 /// <summary>Parts of statements about a node and all below it. They call the node <c>n</c>.</summary>
 internal static class Subtree
 {
-    public static Sql Below(string path) => $"n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null";
+    public static Sql Below(Stretch stretch) => $"{stretch.Holds} and n.dissolved_at is null";
 
     public static string RootOf(string path) => path.Split('/')[1];
 
@@ -19,7 +20,9 @@ public readonly record struct ListMark(string Path, string Id)
 {
     public const int PageSize = 50;
 
-    public static ListMark Parse(string? text) => text?.Split(':', 2) is [var path, var id] ? new ListMark(path, id) : new ListMark("", "");
+    public static ListMark Start => new("", "");
+
+    public static ListMark Parse(string? text) => text?.Split(':', 2) is [var path, var id] ? new ListMark(path, id) : Start;
 
     /// <summary>Null where the page is the last.</summary>
     public static string? Next<T>(IReadOnlyList<T> page, Func<T, ListMark> mark) => page.Count < PageSize ? null : mark(page[^1]).ToString();
@@ -27,7 +30,7 @@ public readonly record struct ListMark(string Path, string Id)
     public override string ToString() => $"{Path}:{Id}";
 
     /// <summary>The lines of a subtree that come after this one. The index of paths is entered at the mark, so every page costs the same.</summary>
-    internal Sql After(string top, Sql id) => $"""
-        n.path >= {(string.CompareOrdinal(Path, top) > 0 ? Path : top)} and n.path < {Paths.End(top)} and n.dissolved_at is null and (n.path > {Path} or {id} > {Id})
+    internal Sql After(Stretch top, Sql id) => $"""
+        n.path >= {(string.CompareOrdinal(Path, top.From) > 0 ? Path : top.From)} and n.path < {top.To} and n.dissolved_at is null and (n.path > {Path} or {id} > {Id})
         """;
 }

@@ -1,3 +1,5 @@
+using Grains.Coverage;
+using Grains.Districts;
 using Grains.Offices;
 using Grains.Organisation;
 using Grains.Statistics;
@@ -17,7 +19,8 @@ public sealed record BranchStanding(string Id, string Name, string ParentName, R
 public sealed record BranchStandings(string Name, DateTimeOffset AsOf, BranchStanding[] Items, string? Next);
 
 /// <summary>The branches below an organisation, in the order of the tree. Nothing sorts them by a figure.</summary>
-public sealed class BranchTable(HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class BranchTable(
+    HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, DistrictTotals districts, HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
 {
     private const int Page = 50;
 
@@ -25,21 +28,11 @@ public sealed class BranchTable(HubDatabase database, DutyBooks books, DutyQueri
     public async Task<BranchStandings> Below(NodeRow node, bool help, string? after, CancellationToken cancellation = default)
     {
         var now = clock.Now();
-        var today = calendar.DateOf(now);
-        var (year, quarter) = (Period.Of(Cycle.Year, today), Period.Of(Cycle.Quarter, today).Previous.Begins(calendar));
-        Sql missed = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'Missed' and d.ends_at > {now.AddMonths(-3)}";
-        Sql unsigned = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'ToSign' and d.ends_at > {now.AddYears(-1)}";
-        Sql leaderless = $"not exists (select 1 from office o where o.node = n.id and {Responsible.Leads(now)})";
-        Sql idle = $"n.created_at <= {quarter} and not exists (select 1 from held h where h.node = n.id and h.opened_at >= {quarter} and h.valid = 1)";
-        Sql needsHelp = $"""
-            ({leaderless} or ({idle}) or exists (select 1 {missed}) or exists (select 1 {unsigned} and d.at < {now.AddDays(-(await policies.Versions(cancellation)).On(today).SignDays)}))
-            """;
-        string[] page = [.. await database.Query<string>($"""
-            select n.id from node n
-            where n.path > coalesce((select a.path from node a where a.id = {after ?? ""} and a.path > {node.Path}), {node.Path}) and n.path < {Paths.End(node.Path)}
-                and n.kind in ('Branch', 'JointBranch') and n.dissolved_at is null and ({help} = 0 or {needsHelp})
-            order by n.path limit {Page + 1}
-            """, cancellation)];
+        var (year, (missed, unsigned, leaderless, idle, needsHelp)) = (Period.Of(Cycle.Year, calendar.DateOf(now)), await Terms(now, cancellation));
+        var from = await database.First<string>($"select path from node where id = {after ?? ""} and path > {node.Path}", cancellation) ?? node.Path;
+        var page = help
+            ? await districts.Page(node.Path, InNeed, static any => any, new ListMark(from, ""), stretch => Branches(stretch, from, needsHelp, cancellation), Page + 1, cancellation)
+            : await Branches(node.Path, from, $"1 = 1", cancellation);
         string[] shown = [.. page.Take(Page)];
         await books.Settle(shown);
         var rows = await database.Query<(string Id, string Name, string Parent, int Done, int Owed, int ToSign, int Missed, bool Leaderless, bool Idle, bool NeedsHelp)>($"""
@@ -52,6 +45,29 @@ public sealed class BranchTable(HubDatabase database, DutyBooks books, DutyQueri
         return new BranchStandings(
             node.Name, now,
             [.. rows.Select(static it => new BranchStanding(it.Id, it.Name, it.Parent, new Ratio(DutyQueries.Duties, it.Done, it.Owed), it.ToSign, it.Missed, it.Leaderless, it.Idle, it.NeedsHelp))],
-            page.Length > Page ? shown[^1] : null);
+            page.Count > Page ? shown[^1] : null);
+    }
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [InNeed];
+
+    private Tally<bool> InNeed => new("help", async (stretch, now) => (await Branches(stretch, "", (await Terms(now, default)).NeedsHelp, default)).Count > 0);
+
+    private Task<IReadOnlyList<string>> Branches(Stretch stretch, string after, Sql which, CancellationToken cancellation) => database.Query<string>($"""
+        select n.id from node n where {new ListMark(after, "").After(stretch, $"''")} and n.kind in ('Branch', 'JointBranch') and {which} order by n.path limit {Page + 1}
+        """, cancellation);
+
+    /// <summary>Parts of statements about the branch <c>n</c>.</summary>
+    private async Task<(Sql Missed, Sql Unsigned, Sql Leaderless, Sql Idle, Sql NeedsHelp)> Terms(DateTimeOffset now, CancellationToken cancellation)
+    {
+        var today = calendar.DateOf(now);
+        var quarter = Period.Of(Cycle.Quarter, today).Previous.Begins(calendar);
+        Sql missed = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'Missed' and d.ends_at > {now.AddMonths(-3)}";
+        Sql unsigned = $"from duty d where d.node = n.id and d.state in ('Missed', 'ToSign') and d.state = 'ToSign' and d.ends_at > {now.AddYears(-1)}";
+        Sql leaderless = $"not exists (select 1 from office o where o.node = n.id and {Responsible.Leads(now)})";
+        Sql idle = $"n.created_at <= {quarter} and not exists (select 1 from held h where h.node = n.id and h.opened_at >= {quarter} and h.valid = 1)";
+        Sql needsHelp = $"""
+            ({leaderless} or ({idle}) or exists (select 1 {missed}) or exists (select 1 {unsigned} and d.at < {now.AddDays(-(await policies.Versions(cancellation)).On(today).SignDays)}))
+            """;
+        return (missed, unsigned, leaderless, idle, needsHelp);
     }
 }

@@ -1,3 +1,4 @@
+using Grains.Districts;
 using Grains.Statistics;
 using Grains.Time;
 using Storage;
@@ -52,7 +53,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
 
     public Task<IReadOnlyList<HeldGathering>> Of(string gathering) => database.Query<HeldGathering>($"select * from held where gathering = {gathering}");
 
-    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, string path, Period period, CancellationToken cancellation)
+    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation)
     {
         Sql owed = $"count(case when d.state = 'Done' then 1 end), count(*) from node n cross join duty d where d.node = n.id and {Ends(period)} and d.state not in ('NotOwed', 'Unmeasured')";
         Sql ofCommittee = $"{owed} and d.duty = {DutyIds.CommitteeMeeting}";
@@ -65,7 +66,7 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
             """;
         var counted = figure == Duties ? owed : figure == CommitteeMeetings ? ofCommittee : figure == Attendance ? present : settled;
         var rows = await database.Query<(string Node, string Path, long Numerator, long Denominator)>(
-            $"select n.id, n.path, {counted} and n.path >= {path} and n.path < {Paths.End(path)} group by n.path, n.id", cancellation);
+            $"select n.id, n.path, {counted} and {stretch.Holds} group by n.path, n.id", cancellation);
         return [.. rows.Select(static it => new NodeShare(it.Node, it.Path, it.Numerator, it.Denominator))];
     }
 

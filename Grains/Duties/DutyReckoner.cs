@@ -79,8 +79,9 @@ public sealed class DutyReckoner(
         {
             var due = node.DissolvedAt is null ? ends[node.Id].Append(month.Ends(calendar)).Min() : DateTimeOffset.MaxValue;
             changes.Must($"""
-                insert into duty_book (node, year, due_at, version) values ({node.Id}, {month.First.Year}, {due}, {(node.Version ?? 0) + 1})
-                on conflict (node) do update set year = excluded.year, due_at = excluded.due_at, version = excluded.version where duty_book.version = excluded.version - 1
+                insert into duty_book (node, year, due_at, reckoned_at, version) values ({node.Id}, {month.First.Year}, {due}, {now}, {(node.Version ?? 0) + 1})
+                on conflict (node) do update set year = excluded.year, due_at = excluded.due_at, reckoned_at = excluded.reckoned_at, version = excluded.version
+                where duty_book.version = excluded.version - 1
                 """);
         }
 

@@ -1,5 +1,6 @@
 using Grains.Absences;
 using Grains.Coverage;
+using Grains.Districts;
 using Grains.Enterprises;
 using Grains.Instructors;
 using Grains.Offices;
@@ -9,12 +10,16 @@ using Storage;
 
 namespace Grains.Gaps;
 
+/// <summary>What some part of the tree has of enterprises, of branches on list B and of members on list C.</summary>
+public sealed record GapTally(IReadOnlyList<CoverageCell> Cells, long Branches, long Members);
+
 /// <summary>
 /// The gap lists, a page at a time in tree order, so that the lines of one owner stand together. No line is stored: each is
 /// read from its facts, and is gone as soon as they no longer hold.
 /// </summary>
 public sealed class GapLists(
-    HubDatabase database, EffectiveCoverage coverage, TieQueries ties, Responsible responsible, IOptions<UnitPolicy> units, HubCalendar calendar, TimeProvider clock) : IFeature
+    HubDatabase database, EffectiveCoverage coverage, TieQueries ties, Responsible responsible, DistrictTotals districts, IOptions<UnitPolicy> units,
+    HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
 {
     private const int VacantDays = 30;
     private const int UnseenMonths = 6;
@@ -32,7 +37,21 @@ public sealed class GapLists(
             _ => ties.IsAssigned(await ties.Round(path, cancellation)),
         };
         Sql declared = $"select count(*) from enterprise_member d where d.enterprise = e.id and d.ended_at is null";
-        var page = await database.Query<UnitGap>($"""
+        var page = list == UnitList.Assigned
+            ? await districts.Page(path, ties.Tally, static it => it.Assigned > 0, after, Read, cancellation: cancellation)
+            : await districts.Page(path, Tally, it => it.Cells.Any(HasLines), after, Read, cancellation: cancellation);
+        var tied = (await ties.OfEnterprises([.. page.Select(static it => it.Id)], cancellation)).Where(static it => it.Held).ToLookup(static it => it.Enterprise, static it => it.Name);
+        return await Owned([.. page.Select(it => it with { TiedTo = [.. tied[it.Id]] })], it => StepOf(it, list), cancellation);
+
+        bool HasLines(CoverageCell it) => (kind ?? it.Kind) == it.Kind && (it.Large || !large) && list switch
+        {
+            UnitList.A => it.Covered < it.Running,
+            UnitList.B => it.Worked < it.Running,
+            UnitList.Covered => it.Covered > 0,
+            _ => it.Effective > 0,
+        };
+
+        Task<IReadOnlyList<UnitGap>> Read(Stretch stretch) => database.Query<UnitGap>($"""
             select e.id, e.name, e.kind, e.large, n.id as node, n.name as node_name, n.path,
                 case when {CoverageTerms.IsCovered} then 0 else 1 end as on_a, case when {terms.IsWorked} then 0 else 1 end as on_b,
                 case when {terms.Gathered} then 1 else 0 end as gathered, case when {terms.IsEffective} then 1 else 0 end as effective,
@@ -41,32 +60,34 @@ public sealed class GapLists(
                 (select max(v.day) from enterprise_visit v where v.enterprise = e.id) as last_visit
             from (
                 select e.id from node n cross join enterprise e
-                where {after.After(path, $"e.id")} and e.node = n.id and e.state = 'Active' and ({kind is null} = 1 or e.kind = {kind ?? UnitKind.Company}) and e.large >= {large} and {which}
+                where {after.After(stretch, $"e.id")} and e.node = n.id and e.state = 'Active' and ({kind is null} = 1 or e.kind = {kind ?? UnitKind.Company}) and e.large >= {large} and {which}
                 order by n.path, e.id limit {ListMark.PageSize}) page
             join enterprise e on e.id = page.id join node n on n.id = e.node order by n.path, e.id
             """, cancellation);
-        var tied = (await ties.OfEnterprises([.. page.Select(static it => it.Id)], cancellation)).Where(static it => it.Held).ToLookup(static it => it.Enterprise, static it => it.Name);
-        return await Owned([.. page.Select(it => it with { TiedTo = [.. tied[it.Id]] })], it => StepOf(it, list), cancellation);
     }
 
     public async Task<BranchGap[]> Branches(string path, ListMark after, CancellationToken cancellation = default) => await Owned(
-        await database.Query<BranchGap>($"""
-            select n.id as node, n.name as node_name, n.path from node n where {after.After(path, $"n.id")} and {await IsIdle(path, clock.Now())} order by n.path limit {ListMark.PageSize}
-            """, cancellation),
+        await districts.Page(path, Tally, static it => it.Branches > 0, after, async stretch => await database.Query<BranchGap>($"""
+            select n.id as node, n.name as node_name, n.path from node n where {after.After(stretch, $"n.id")} and {await IsIdle(path, clock.Now())} order by n.path limit {ListMark.PageSize}
+            """, cancellation), cancellation: cancellation),
         static _ => NextStep.Gather, cancellation);
 
     public async Task<MemberGap[]> Members(string path, ListMark after, CancellationToken cancellation = default) => await Owned(
-        await database.Query<MemberGap>($"""
+        await districts.Page(path, Tally, static it => it.Members > 0, after, stretch => database.Query<MemberGap>($"""
             select m.id as member, m.name, m.relation, n.id as node, n.name as node_name, n.path, b.id as branch,
                 case when {NoBranch} then 'NoBranch' when {NoSecretary(clock.Now())} then 'NoSecretary' else 'NotSeen' end as why
-            {Neglected(clock.Now())} and {after.After(path, $"m.id")} order by n.path, m.id limit {ListMark.PageSize}
-            """, cancellation),
+            {Neglected(clock.Now())} and {after.After(stretch, $"m.id")} order by n.path, m.id limit {ListMark.PageSize}
+            """, cancellation), cancellation: cancellation),
         static it => it.Why switch { Neglect.NoBranch => NextStep.PlaceInBranch, Neglect.NoSecretary => NextStep.AppointSecretary, _ => NextStep.Seek }, cancellation);
 
-    /// <summary>The branches on list B, and the members on list C.</summary>
-    public async Task<(long Branches, long Members)> Counts(string path, DateTimeOffset now) => (
-        await database.First<long>($"select count(*) from node n where {Subtree.Below(path)} and {await IsIdle(path, now)}"),
-        await database.First<long>($"select count(*) {Neglected(now)} and {Subtree.Below(path)}"));
+    public Task<Tallied<GapTally>> Counts(string path, CancellationToken cancellation = default) => districts.Read(path, Tally, cancellation);
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Tally];
+
+    private Tally<GapTally> Tally => new($"gaps {coverage.LastQuarter(clock.Now()).Id}", async (stretch, now) => new GapTally(
+        await coverage.Cells(stretch, now),
+        await database.First<long>($"select count(*) from node n where {Subtree.Below(stretch)} and {await IsIdle(stretch.From, now)}"),
+        await database.First<long>($"select count(*) {Neglected(now)} and {Subtree.Below(stretch)}")));
 
     private NextStep? StepOf(UnitGap it, UnitList list) => (list, it) switch
     {

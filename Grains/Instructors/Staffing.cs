@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Coverage;
+using Grains.Districts;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;
@@ -28,10 +29,12 @@ public sealed record WorkPlace(string Node, string Name, [property: JsonIgnore] 
 public sealed record PartyWorker(string Member, string Name, string Node, string NodeName, [property: JsonIgnore] string Path, DateTimeOffset Since);
 
 /// <summary>Full-time workers (专职党务工作者): who they are, and how many each place needs.</summary>
-public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IFigures, INodeEnds
+public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, DistrictTotals districts, HubCalendar calendar, TimeProvider clock)
+    : IFeature, IFigures, INodeEnds, ITallies
 {
     IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.Workers];
+
+    bool IFigures.AddsUp => false;
 
     /// <summary>By who keeps the files of the node and of the member.</summary>
     public Task<Refusal?> Set(Actor by, string node, SetWorker asked) => commands.Run(by.Member, asked.RequestId, $"worker {node} {asked.Member} {asked.Ended}", async now =>
@@ -79,9 +82,10 @@ public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrga
                 (select count(*) from party_worker w join member m on m.id = w.member where w.node = n.id and {Works(at)}) as workers
             from inside i cross join node n cross join node k where n.id = i.id and k.id = i.cluster
             """, cancellation);
+        var running = (await districts.Read(path, Running, cancellation)).Counts.Sum();
         var all = await database.First<NodeStaff>($"""
             select id as node, id as cluster, name, path, 0 as steps, 1 as below,
-                (select count(*) from node n cross join enterprise e where {Subtree.Below(path)} and e.node = n.id and e.state = 'Active') as enterprises,
+                cast({running} as bigint) as enterprises,
                 (select count(*) from party_worker w cross join node n cross join member m where n.id = w.node and m.id = w.member and {Subtree.Below(path)} and {Works(at)}) as workers
             from node where path = {path}
             """, cancellation);
@@ -94,20 +98,25 @@ public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrga
                 .Select(static it => new WorkPlace(it.Key.Cluster, it.Key.Name, it.Key.Path, true, it.Sum(static node => node.Enterprises), it.Sum(static node => node.Workers))),
             .. own.Exists(it => it.Node == all.Node) ? [] : new WorkPlace[]
             {
-                new(all.Node, all.Name, path, false, all.Enterprises - own.Sum(static it => it.Enterprises), all.Workers - own.Sum(static it => it.Workers)),
+                new(all.Node, all.Name, path, false, Math.Max(0, all.Enterprises - own.Sum(static it => it.Enterprises)), all.Workers - own.Sum(static it => it.Workers)),
             },
         ];
     }
 
-    async Task<IReadOnlyList<NodeShare>> IFigures.Shares(Definition figure, string path, Period period, CancellationToken cancellation) =>
+    async Task<IReadOnlyList<NodeShare>> IFigures.Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>
     [
-        .. (await Places(path, new[] { clock.Now(), period.Ends(calendar).AddMilliseconds(-1) }.Min(), cancellation))
+        .. (await Places(stretch.From, new[] { clock.Now(), period.Ends(calendar).AddMilliseconds(-1) }.Min(), cancellation))
             .Where(static it => it.Needed > 0).Select(static it => new NodeShare(it.Node, it.Path, it.Needed - it.Shortfall, it.Needed)),
     ];
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Running];
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update party_worker set node = {into} where node = {node} and until is null");
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => changes.May($"update party_worker set until = {change.At} where node = {node} and until is null");
+
+    private Tally<long> Running => new("enterprises", (stretch, _) =>
+        database.First<long>($"select count(*) from node n cross join enterprise e where {Subtree.Below(stretch)} and e.node = n.id and e.state = 'Active'"));
 
     // Who has transferred out of the hub's organisation works here no longer.
     private static Sql IsHere => $"m.node <> {Transfers.OutsideFounded.Node}";

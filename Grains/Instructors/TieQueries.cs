@@ -1,6 +1,7 @@
 using Dapper;
 using Grains.Coverage;
 using Grains.Desks;
+using Grains.Districts;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Statistics;
@@ -11,14 +12,28 @@ using Storage.Queries;
 namespace Grains.Instructors;
 
 /// <summary>The people of one kind who have enterprises, and those enterprises.</summary>
-[method: ExplicitConstructor]
 public sealed record TieCount(TieKind Kind, int People, int Enterprises);
+
+/// <summary>The ties of some part of the tree in the running round, and which of the lists have lines there.</summary>
+public sealed record TieTally(long Assigned, long Visited, TiedPeople[] People, bool Holders, bool Missing, bool Orphans)
+{
+    /// <summary>Instructors and committee members are counted apart.</summary>
+    public static TieCount[] Counts(IEnumerable<TieTally> parts) =>
+    [
+        .. parts.SelectMany(static it => it.People).GroupBy(static it => it.Kind).OrderBy(static it => it.Key)
+            .Select(static same => new TieCount(same.Key, same.SelectMany(static it => it.Members).Distinct().Count(), same.Sum(static it => it.Enterprises))),
+    ];
+}
+
+/// <param name="Members">By id, because one person may have enterprises in two districts.</param>
+public sealed record TiedPeople(TieKind Kind, string[] Members, int Enterprises);
 
 [method: ExplicitConstructor]
 public sealed record EnterpriseVisit(DateOnly Day, string Name);
 
 /// <summary>Reads who looks after which enterprise, and when it was visited.</summary>
-public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature, IFigures, IDesk
+public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, DistrictTotals districts, HubCalendar calendar, TimeProvider clock)
+    : IFeature, IFigures, IDesk, ITallies
 {
     /// <summary>Visits that are still owed stand on the desk in the last days of their period.</summary>
     private const int VisitsShownDays = 30;
@@ -58,14 +73,7 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
     public async Task<TieHolder[]> Holders(string path, bool missing, ListMark after, CancellationToken cancellation = default)
     {
         var policy = await policies.On(path, calendar.DateOf(clock.Now()), cancellation);
-        Sql owes = $"""
-            (n.kind = 'Committee' and o.role <> 'Instructor' and exists (
-                select 1 from node b cross join enterprise e where {Subtree.Within($"b.path", $"n.path")} and e.node = b.id and e.state = 'Active'))
-            """;
-        Sql tied = $"select 1 from enterprise_tie t where t.member = o.member and t.until is null and t.node = o.node and t.kind = {TieSql.KindOfPost}";
-        var which = missing ? (Sql)$"{owes} and ({Load($"o.member", $"e.large = 1")} < {policy.LargeTies} or {Load($"o.member", $"e.kind = 'Social'")} < {policy.SocialTies})"
-            : $"(o.role = 'Instructor' or {owes} or exists ({tied}))";
-        var holders = await Holders(path, $"{after.After(path, $"o.member || {TieSql.KindOfPost}")} and {which}", ListMark.PageSize, cancellation);
+        var holders = await districts.Page(path, Tally, it => missing ? it.Missing : it.Holders, after, stretch => Listed(stretch, policy, missing, after, cancellation), cancellation: cancellation);
         var committees = await database.Query<string>($"select id from node where kind = 'Committee' and id in {holders.Select(static it => it.Node).ToArray()}", cancellation);
         return [.. holders.Select(it => it.Kind == TieKind.Committee && committees.Contains(it.Node)
             ? it with { MissingLarge = Math.Max(0, policy.LargeTies - it.Large), MissingSocial = Math.Max(0, policy.SocialTies - it.Social) }
@@ -81,14 +89,10 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
             .OrderBy(static it => it.Kind).ThenBy(static it => it.Enterprises).ThenByDescending(static it => it.Path.Length)];
     }
 
-    /// <summary>Instructors and committee members are counted apart.</summary>
-    public Task<IReadOnlyList<TieCount>> Counts(string path, DateTimeOffset now) => database.Query<TieCount>($"""
-        select t.kind, count(distinct t.member) as people, count(distinct t.enterprise) as enterprises
-        from node n cross join enterprise e cross join enterprise_tie t
-        where {Subtree.Below(path)} and e.node = n.id and e.state = 'Active' and t.enterprise = e.id and t.until is null and {TieSql.Held(now)} group by t.kind
-        """);
+    public Task<Tallied<TieTally>> Counts(string path, CancellationToken cancellation = default) => districts.Read(path, Tally, cancellation);
 
-    public Task<Handover[]> Handovers(string path, CancellationToken cancellation = default) => Handovers((Sql)$"{Subtree.Below(path)}", cancellation);
+    public async Task<Handover[]> Handovers(string path, CancellationToken cancellation = default) => await Handovers(
+        await districts.Page(path, Tally, static it => it.Orphans, ListMark.Start, stretch => Orphans(Subtree.Below(stretch), cancellation), cancellation: cancellation), cancellation);
 
     /// <summary>The ties whose post has ended and that this member is asked to take over.</summary>
     public async Task<Handover[]> OfferedTo(Actor member, CancellationToken cancellation = default)
@@ -99,14 +103,14 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
                 union select s.id from node p join node s on s.parent = p.parent
                 where p.id in {member.Offices.Where(static it => it.Role == Role.Instructor).Select(static it => it.Node).ToArray()})
             """;
-        return nodes.Length == 0 ? [] : [.. (await Handovers(near, cancellation))
+        return nodes.Length == 0 ? [] : [.. (await Handovers(await Orphans(near, cancellation), cancellation))
             .Select(it => it with { OfferedTo = [.. it.OfferedTo.Where(holder => holder.Member == member.Member)] }).Where(static it => it.OfferedTo.Length > 0)];
     }
 
-    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, string path, Period period, CancellationToken cancellation) =>
+    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>
         await database.Query<NodeShare>($"""
             select n.id as node, n.path, count(case when {IsVisited(period)} then 1 end) as numerator, count(*) as denominator
-            from node n cross join enterprise e where {Subtree.Below(path)} and e.node = n.id and e.state = 'Active' and {IsAssigned(period)}
+            from node n cross join enterprise e where {Subtree.Below(stretch)} and e.node = n.id and e.state = 'Active' and {IsAssigned(period)}
             group by n.path, n.id
             """, cancellation);
 
@@ -125,6 +129,25 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
         ];
     }
 
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Tally];
+
+    // No round is shorter than a month.
+    internal Tally<TieTally> Tally => new($"ties {Period.Of(Cycle.Month, calendar.DateOf(clock.Now())).Id}", async (stretch, now) =>
+    {
+        var policy = await policies.On(stretch.From, calendar.DateOf(now));
+        var (visited, assigned) = NodeShare.Sum(await Shares(CoverageFigures.Visited, stretch, await Round(stretch.From), default));
+        var held = await database.Query<(TieKind Kind, string Member, string Enterprise)>($"""
+            select t.kind, t.member, t.enterprise from node n cross join enterprise e cross join enterprise_tie t
+            where {Subtree.Below(stretch)} and e.node = n.id and e.state = 'Active' and t.enterprise = e.id and t.until is null and {TieSql.Held(now)}
+            """);
+        return new TieTally(
+            assigned, visited,
+            [.. held.GroupBy(static it => it.Kind).Select(static same =>
+                new TiedPeople(same.Key, [.. same.Select(static it => it.Member).Distinct()], same.DistinctBy(static it => it.Enterprise).Count()))],
+            (await Listed(stretch, policy, missing: false, ListMark.Start, default)).Count > 0, (await Listed(stretch, policy, missing: true, ListMark.Start, default)).Count > 0,
+            (await Orphans(Subtree.Below(stretch), default)).Count > 0);
+    });
+
     /// <summary>Of an enterprise <c>e</c>, as <see cref="IsVisited"/> is.</summary>
     internal Sql IsAssigned(Period period) => $"""
         exists (select 1 from enterprise_tie t where t.enterprise = e.id and t.since < {period.Ends(calendar)}
@@ -135,10 +158,10 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
 
     private static DateTimeOffset Earlier(DateTimeOffset one, DateTimeOffset other) => one < other ? one : other;
 
-    private async Task<Handover[]> Handovers(Sql which, CancellationToken cancellation)
+    private async Task<Handover[]> Handovers(IReadOnlyList<Tie> orphans, CancellationToken cancellation)
     {
         var handovers = new List<Handover>();
-        foreach (var ties in (await Orphans(which, cancellation)).GroupBy(static it => (it.Node, it.Path, it.Kind)))
+        foreach (var ties in orphans.GroupBy(static it => (it.Node, it.Path, it.Kind)))
         {
             var (node, path, kind) = ties.Key;
             var above = TreeRules.Above(path)?.Split('/')[^2] ?? node;
@@ -161,7 +184,19 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
     private Task<IReadOnlyList<Tie>> Orphans(Sql which, CancellationToken cancellation) =>
         Read($"{which} and not {TieSql.Held(clock.Now())} order by n.path, t.id limit {ListMark.PageSize}", cancellation);
 
-    private async Task<IEnumerable<TieHolder>> Holders(string path, Sql which, int count, CancellationToken cancellation)
+    private Task<IReadOnlyList<TieHolder>> Listed(Stretch stretch, CoveragePolicy policy, bool missing, ListMark after, CancellationToken cancellation)
+    {
+        Sql owes = $"""
+            (n.kind = 'Committee' and o.role <> 'Instructor' and exists (
+                select 1 from node b cross join enterprise e where {Subtree.Within($"b.path", $"n.path")} and e.node = b.id and e.state = 'Active'))
+            """;
+        Sql tied = $"select 1 from enterprise_tie t where t.member = o.member and t.until is null and t.node = o.node and t.kind = {TieSql.KindOfPost}";
+        var which = missing ? (Sql)$"{owes} and ({Load($"o.member", $"e.large = 1")} < {policy.LargeTies} or {Load($"o.member", $"e.kind = 'Social'")} < {policy.SocialTies})"
+            : $"(o.role = 'Instructor' or {owes} or exists ({tied}))";
+        return Holders(stretch.From, $"{after.After(stretch, $"o.member || {TieSql.KindOfPost}")} and {which}", ListMark.PageSize, cancellation);
+    }
+
+    private async Task<IReadOnlyList<TieHolder>> Holders(string path, Sql which, int count, CancellationToken cancellation)
     {
         var policy = await policies.On(path, calendar.DateOf(clock.Now()), cancellation);
         var round = Period.Of(policy.VisitEvery, calendar.DateOf(clock.Now()));

@@ -1,4 +1,5 @@
 using Grains.Assessments;
+using Grains.Districts;
 using Grains.Dues;
 using Grains.Duties;
 using Grains.Gatherings;
@@ -14,7 +15,7 @@ namespace Grains.Ledgers;
 /// <summary>Reads the ledger. It keeps nothing of its own, so it cannot disagree with the duties or the reports.</summary>
 public sealed class LedgerQueries(
     HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, GatheringQueries gatherings, MinutesService minutes, DuesDesk dues, ResultService results,
-    BranchAuditQueries audits, HubCalendar calendar, TimeProvider clock) : IFeature
+    DistrictTotals districts, BranchAuditQueries audits, HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
 {
     /// <summary>Those who keep the files, and an auditor until the last finding is closed.</summary>
     public async Task<bool> MayRead(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) is null || await audits.Conducts(by, node.Id);
@@ -51,11 +52,15 @@ public sealed class LedgerQueries(
                 where a.node = {node.Id} and a.reported_at is not null and a.day {inYear} group by a.id, a.day, m.name, a.summary order by a.day, a.id
                 """)],
             await results.Confirmed(node.Id, year),
-            [.. await database.Query<ResultCount>($"""
-                select n.id as node, n.name, count(*) as count from node n join result r on r.node = n.id
-                where n.path >= {node.Path} and n.path < {Paths.End(node.Path)} and r.state = 'Confirmed' and r.day {inYear} group by n.path, n.id, n.name order by n.path
-                """)]);
+            [.. (await districts.Read(node.Path, ResultsOf(year))).Counts.SelectMany(static it => it)]);
     }
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [ResultsOf(Period.Of(Cycle.Year, today)), ResultsOf(Period.Of(Cycle.Year, today).Previous)];
+
+    private Tally<IReadOnlyList<ResultCount>> ResultsOf(Period year) => new($"results {year.Id}", (stretch, _) => database.Query<ResultCount>($"""
+        select n.id as node, n.name, count(*) as count from node n join result r on r.node = n.id
+        where {stretch.Holds} and r.state = 'Confirmed' and r.day between {year.First} and {year.Last} group by n.path, n.id, n.name order by n.path
+        """));
 
     private async Task<LedgerGathering[]> Gatherings(NodeRow node, IReadOnlyList<HeldGathering> held)
     {

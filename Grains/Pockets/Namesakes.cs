@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Coverage;
+using Grains.Districts;
 using Grains.Organisation;
 using Grains.Rules;
 using Storage;
@@ -18,16 +19,12 @@ public sealed record Namesake(
     [property: JsonIgnore] string OtherPath);
 
 /// <summary>Members on two rosters with the same name and phone. The hub says so and never merges them.</summary>
-public sealed class Namesakes(CommandRunner commands, HubDatabase database, IOrganisationStore organisation) : IFeature
+public sealed class Namesakes(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, DistrictTotals districts) : IFeature, ITallies
 {
-    public Task<IReadOnlyList<Namesake>> Below(string path, ListMark after, CancellationToken cancellation = default) => database.Query<Namesake>($"""
-        select p.member, p.name, p.relation, p.node_name, p.path, p.other, k.name as other_node_name, k.path as other_path
-        from (
-            select m.id as member, m.name, m.relation, n.name as node_name, n.path, (select min(x.id) {Others(path)}) as other
-            from node n cross join member m where {after.After(path, $"m.id")} and m.node = n.id and exists (select 1 {Others(path)})
-            order by n.path, m.id limit {ListMark.PageSize}) p
-        join member y on y.id = p.other join node k on k.id = y.node order by p.path, p.member
-        """, cancellation);
+    public Task<IReadOnlyList<Namesake>> Below(string path, ListMark after, CancellationToken cancellation = default) =>
+        districts.Page(path, Any, static any => any, after, stretch => Read(stretch, after, cancellation), cancellation: cancellation);
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Any];
 
     /// <summary>Holds for both of a pair, so it takes an officer who keeps the files of one of them.</summary>
     public Task<Refusal?> TellApart(Actor by, string member, TellApart asked) => commands.Run(by.Member, asked.RequestId, $"{member}/apart", async now =>
@@ -49,4 +46,15 @@ public sealed class Namesakes(CommandRunner commands, HubDatabase database, IOrg
         where x.phone = m.phone and x.name = m.name and x.id <> m.id and r.id = x.node and substr(r.path, 2, length({Subtree.RootOf(path)})) = {Subtree.RootOf(path)}
             and not exists (select 1 from namesake s where s.member = m.id and s.other = x.id)
         """;
+
+    private Tally<bool> Any => new("namesakes", async (stretch, _) => (await Read(stretch, ListMark.Start, default)).Count > 0);
+
+    private Task<IReadOnlyList<Namesake>> Read(Stretch stretch, ListMark after, CancellationToken cancellation) => database.Query<Namesake>($"""
+        select p.member, p.name, p.relation, p.node_name, p.path, p.other, k.name as other_node_name, k.path as other_path
+        from (
+            select m.id as member, m.name, m.relation, n.name as node_name, n.path, (select min(x.id) {Others(stretch.From)}) as other
+            from node n cross join member m where {after.After(stretch, $"m.id")} and m.node = n.id and exists (select 1 {Others(stretch.From)})
+            order by n.path, m.id limit {ListMark.PageSize}) p
+        join member y on y.id = p.other join node k on k.id = y.node order by p.path, p.member
+        """, cancellation);
 }

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Districts;
 using Grains.Rules;
 using Grains.Time;
 using Storage;
@@ -55,27 +56,27 @@ public sealed class StatedFigures(CommandRunner commands, HubDatabase database, 
             on conflict (member) do update set family = excluded.family, key_since = excluded.key_since, key_before_joining = excluded.key_before_joining, at = excluded.at
             """), by.Member);
 
-    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, string path, Period period, CancellationToken cancellation) =>
-        (await AllShares(path, period, cancellation))(figure);
+    public async Task<IReadOnlyList<NodeShare>> Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>
+        (await AllShares(stretch, period, cancellation))(figure);
 
     /// <summary>One reading of the roster serves all of these figures.</summary>
-    internal async Task<Func<Definition, IReadOnlyList<NodeShare>>> AllShares(string path, Period period, CancellationToken cancellation)
+    internal async Task<Func<Definition, IReadOnlyList<NodeShare>>> AllShares(Stretch stretch, Period period, CancellationToken cancellation)
     {
         var year = Period.Of(Cycle.Year, period.First);
         Sql admitted = $"m.joined_on >= {year.First} and m.joined_on <= {year.Last}";
-        var nodes = (await database.Query<Tally>($"""
+        var nodes = (await database.Query<Roster>($"""
             select n.id as node, n.path, s.family, count(*) as members, count(case when s.key_since = {year.First.Year} and s.key_before_joining = 0 then 1 end) as became_key,
                 count(case when {admitted} then 1 end) as admitted,
                 count(case when {admitted} and (s.key_before_joining = 1 or s.key_since < {year.First.Year}) then 1 end) as key_admitted
             from node n join member m on m.node = n.id left join work_statement s on s.member = m.id
-            where n.path >= {path} and n.path < {Paths.End(path)} and n.dissolved_at is null and m.category in ('Full', 'Probationary', 'Disciplined')
+            where {stretch.Holds} and n.dissolved_at is null and m.category in ('Full', 'Probationary', 'Disciplined')
             group by n.id, n.path, s.family
             """, cancellation)).ToLookup(static it => (it.Node, it.Path));
         return figure =>
         {
             var family = Array.Find(Jobs, it => it.Definition == figure).Family;
-            Func<Tally, long> above = figure == BecameKey ? static it => it.BecameKey : figure == KeyAdmitted ? static it => it.KeyAdmitted : it => it.Family == family ? it.Members : 0;
-            Func<Tally, long> below = figure == KeyAdmitted ? static it => it.Admitted : static it => it.Members;
+            Func<Roster, long> above = figure == BecameKey ? static it => it.BecameKey : figure == KeyAdmitted ? static it => it.KeyAdmitted : it => it.Family == family ? it.Members : 0;
+            Func<Roster, long> below = figure == KeyAdmitted ? static it => it.Admitted : static it => it.Members;
             return [.. nodes.Select(it => new NodeShare(it.Key.Node, it.Key.Path, it.Sum(above), it.Sum(below))).Where(static it => it.Denominator > 0)];
         };
     }
@@ -84,5 +85,5 @@ public sealed class StatedFigures(CommandRunner commands, HubDatabase database, 
         $"job{family}", $"岗位：{zh}", $"Job: {en}", $"自述岗位类别为“{zh}”的党员", $"Party members who state the job family “{en}”", MembersZh, MembersEn));
 
     [method: ExplicitConstructor]
-    private sealed record Tally(string Node, string Path, JobFamily? Family, long Members, long BecameKey, long Admitted, long KeyAdmitted);
+    private sealed record Roster(string Node, string Path, JobFamily? Family, long Members, long BecameKey, long Admitted, long KeyAdmitted);
 }

@@ -47,7 +47,7 @@ public sealed record ProofScope(string Node, string Path, DateOnly From, DateOnl
 
 /// <summary>Reads the facts that prove measures and goals.</summary>
 public sealed class Proofs(
-    HubDatabase database, IEnumerable<IFigures> figures, Scoring scoring, StatisticsService statistics, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
+    HubDatabase database, IEnumerable<IFigures> figures, FigureShares shares, StatisticsService statistics, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     private const int CountMost = 999;
 
@@ -95,10 +95,10 @@ public sealed class Proofs(
 
     private async Task<Counted> Ratio(string id, ProofScope scope, CancellationToken cancellation)
     {
-        if (figures.Any(feature => feature.Defines.Any(it => it.Id == id)))
+        if (shares.Find(id) is { } figure)
         {
             var year = Period.Of(Cycle.Year, new DateOnly(Math.Min(scope.Year, calendar.DateOf(clock.Now()).Year), 1, 1));
-            return Counted.Sum(id, await scoring.Shares(id, scope.Path, year, cancellation));
+            return Counted.Sum(id, (await shares.Read([figure], scope.Path, year, [], cancellation: cancellation)).All(figure));
         }
 
         var counts = await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).Read(scope.Node, Line.Territorial);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Coverage;
+using Grains.Districts;
 using Grains.Members;
 using Grains.Organisation;
 using Grains.Pockets;
@@ -75,8 +76,8 @@ public sealed record PocketFigures(
 /// With them the letters that the hub issued, and the outreach.
 /// </summary>
 public sealed class PocketService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, PrivacyService privacy, TransferQueries transfers, FoundAgain found, WideTotals totals)
-    : IFeature
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, PrivacyService privacy, TransferQueries transfers, FoundAgain found, DistrictTotals districts)
+    : IFeature, ITallies
 {
     public const int PageSize = 50;
     public static readonly Relation[] Relations = [Relation.Pocket, Relation.TemporaryLetter, Relation.Unknown];
@@ -128,7 +129,7 @@ public sealed class PocketService(
         var since = cut > 0 && long.TryParse(after.AsSpan(0, cut), NumberStyles.None, CultureInfo.InvariantCulture, out var ms) ? ms : 0;
         var (name, last) = ($"{relation}", after?[(cut + 1)..] ?? "");
         // A large subtree is read along the index of those who are away, which ends with the page; a small one by its rosters.
-        var order = await totals.IsWide(path, cancellation) ? (Sql)$"member m cross join node n" : $"node n cross join member m";
+        var order = await districts.IsWide(path, cancellation) ? (Sql)$"member m cross join node n" : $"node n cross join member m";
         Sql away = $"coalesce(m.away_since, m.created_at)";
         var people = await database.Query<PocketLine>($"""
             select m.id as member, m.name, m.category, m.relation, m.node_name, m.path, m.since, m.in_branch,
@@ -184,11 +185,12 @@ public sealed class PocketService(
     /// <summary>Letters that the hub issued and nobody presented, the oldest first, as the reader may see them.</summary>
     public async Task<PocketLetter[]> Letters(Actor reader, string path, DateTimeOffset now, CancellationToken cancellation)
     {
+        var order = await districts.IsWide(path, cancellation) ? (Sql)$"transfer t cross join node s" : $"node s cross join transfer t";
         var letters = await database.Query<PocketLetter>($"""
             select t.id, t.member, t.member_name, s.path, t.source_office, t.source_name, t.target_name, t.state, t.issued_at, t.letter_until,
                 (select count(*) from outreach o where o.transfer = t.id) as sought,
                 (select max(o.at) from outreach o where o.transfer = t.id) as sought_at
-            {OpenLetters(path)} order by t.issued_at, t.id limit {Paging.Most}
+            from {order} where {OpenLetters(path)} order by t.issued_at, t.id limit {Paging.Most}
             """, cancellation);
         var chosen = await privacy.OfAsync([.. letters.Select(static letter => letter.Member)], cancellation);
         return [.. letters.Select(letter => letter with { Days = DaysOf(letter.IssuedAt, now) }).Select(letter =>
@@ -198,11 +200,26 @@ public sealed class PocketService(
                 : letter with { Id = null, MemberName = null })];
     }
 
-    public async Task<PocketFigures> Figures(string path, DateTimeOffset now, CancellationToken cancellation = default)
+    public async Task<PocketFigures> Figures(string path, CancellationToken cancellation = default)
     {
-        var end = Paths.End(path);
+        var tallied = await districts.Read(path, Tally, cancellation);
+        PocketTally[] parts = [.. tallied.Counts];
+        return new PocketFigures(
+            [.. LetterDays.Select((_, bar) => parts.Sum(it => it.Letters[bar]))], parts.Sum(static it => it.Sums.Visits), parts.Sum(static it => it.Sums.Returned),
+            parts.SelectMany(static it => it.Elsewhere).GroupBy(static it => it.Relation).ToDictionary(static same => same.Key, static same => same.Sum(static it => it.People)),
+            parts.Sum(static it => it.Elsewhere.Sum(static row => row.Never)), parts.Sum(static it => it.Elsewhere.Sum(static row => row.LongAway)),
+            parts.Sum(static it => it.Sums.Converted), await found.Ever(path, cancellation), tallied.AsOf);
+    }
+
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [Tally];
+
+    private Tally<PocketTally> Tally => new("pockets", Count);
+
+    private async Task<PocketTally> Count(Stretch stretch, DateTimeOffset now)
+    {
+        var (path, end) = stretch;
         var counts = new int[LetterDays.Length];
-        foreach (var at in await database.Query<long>($"select t.issued_at {OpenLetters(path)}", cancellation))
+        foreach (var at in await database.Query<long>($"select t.issued_at from node s cross join transfer t where {OpenLetters(stretch)}"))
         {
             var bar = Array.FindLastIndex(LetterDays, limit => (now - at.Moment()).TotalDays >= limit);
             if (bar >= 0)
@@ -212,11 +229,11 @@ public sealed class PocketService(
         }
 
         var elsewhere = await database.Query<ElsewhereRow>($"""
-            {Away(path)}
+            {Away(stretch)}
             select a.relation, count(*) as people, cast(sum(case when t.member is null then 1 else 0 end) as bigint) as never,
                 cast(sum(case when t.member is null and a.since <= {now.AddDays(-LongAwayDays)} then 1 else 0 end) as bigint) as long_away
             from away a left join (select distinct member from transfer_member) t on t.member = a.member group by a.relation
-            """, cancellation);
+            """);
         var sums = await database.First<SumsRow>($"""
             select (select count(*) from outreach o join node s on s.id = o.node where s.path >= {path} and s.path < {end}) as visits,
                 (select count(distinct o.member) from outreach o join node s on s.id = o.node
@@ -224,23 +241,20 @@ public sealed class PocketService(
                         select 1 from transfer_member m join transfer t on t.id = m.transfer where m.member = o.member and t.received_at >= o.at)) as returned,
                 (select count(*) from transfer t join node n on n.id = t.target
                     where n.path >= {path} and n.path < {end} and t.kind = 'In' and t.accepted_at is not null) as converted
-            """, cancellation);
-        return new PocketFigures(
-            counts, sums!.Visits, sums.Returned, elsewhere.ToDictionary(static row => row.Relation, static row => row.People),
-            elsewhere.Sum(static row => row.Never), elsewhere.Sum(static row => row.LongAway), sums.Converted, await found.Ever(path), now);
+            """);
+        return new PocketTally(counts, elsewhere, sums!);
     }
 
     /// <summary>Members of a subtree whose relation is elsewhere, as the statistics count them.</summary>
-    private static Sql Away(string path) => $"""
+    private static Sql Away(Stretch stretch) => $"""
         with away as (
             select m.id as member, m.relation, coalesce(m.away_since, m.created_at) as since
-            from node n cross join member m where {Subtree.Below(path)} and m.node = n.id and {IsAway})
+            from node n cross join member m where {Subtree.Below(stretch)} and m.node = n.id and {IsAway})
         """;
 
     // An expired letter stays on the list until its member begins anew.
-    private static Sql OpenLetters(string path) => $"""
-        from transfer t join node s on s.id = t.source
-        where s.path >= {path} and s.path < {Paths.End(path)} and t.member is not null and t.issued_at is not null and t.received_at is null
+    private static Sql OpenLetters(Stretch stretch) => $"""
+        s.id = t.source and s.path >= {stretch.From} and s.path < {stretch.To} and t.member is not null and t.issued_at is not null and t.received_at is null
             and (t.state = 'InTransit' or (t.state = 'Expired' and not exists (
                 select 1 from transfer later where later.member = t.member and later.opened_at > t.opened_at)))
         """;
@@ -249,6 +263,8 @@ public sealed class PocketService(
         Privacy.Shows(reader, new Subject(member, path), chosen.GetValueOrDefault(member, PrivacySettings.Default));
 
     private static int DaysOf(DateTimeOffset since, DateTimeOffset now) => (int)(now - since).TotalDays;
+
+    private sealed record PocketTally(int[] Letters, IReadOnlyList<ElsewhereRow> Elsewhere, SumsRow Sums);
 
     /// <summary>Paths: of the branches that the hub knows.</summary>
     [method: ExplicitConstructor]

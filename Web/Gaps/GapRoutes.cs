@@ -3,6 +3,7 @@ using Grains.Enterprises;
 using Grains.Gaps;
 using Grains.Rules;
 using Grains.Statistics;
+using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -30,25 +31,30 @@ public sealed class GapRoutes : IRoutes
     }
 
     private static async Task<Answer<EffectiveCoverageView>> Figures(
-        Acting by, CoverageDoor door, EffectiveCoverage coverage, GapLists gaps, WideTotals totals, string? node, CancellationToken cancellation)
+        Acting by, CoverageDoor door, EffectiveCoverage coverage, GapLists gaps, TimeProvider clock, string? node, CancellationToken cancellation)
     {
         var (top, refusal) = await door.Figures(by, node, cancellation);
-        return top is null ? refusal! : (await totals.Of(top.Path, async now =>
+        if (top is null)
         {
-            var (cells, (branches, members)) = (await coverage.Cells(top.Path, now), await gaps.Counts(top.Path, now));
-            var effective = cells.Any(static it => it.WithDues > 0) ? CoverageFigures.Effective : CoverageFigures.GatheringsOnly;
-            return new EffectiveCoverageView(
-                top.Id, top.Name, now, false, coverage.LastQuarter(now).Id,
-                [Row(null, false), .. Enum.GetValues<UnitKind>().Select(kind => Row(kind, false)), Row(null, true)],
-                new GapCounts(cells.Sum(static it => it.Running - it.Covered), cells.Sum(static it => it.Running - it.Worked), cells.Sum(static it => it.Gaps), branches, members));
+            return refusal!;
+        }
 
-            CoverageRow Row(UnitKind? kind, bool large)
-            {
-                var some = cells.Where(it => (kind is null || it.Kind == kind) && (it.Large || !large)).ToList();
-                Ratio Of(Definition figure, Func<CoverageCell, int> counts) => new(figure, some.Sum(counts), some.Sum(static it => it.Running));
-                return new CoverageRow(kind, large, Of(Definitions.Covered, static it => it.Covered), Of(effective, static it => it.Effective), Of(CoverageFigures.Work, static it => it.Worked));
-            }
-        }, cancellation)) with { MayName = Rights.AskPersonnel(by, top.Path) is null };
+        var tallied = await gaps.Counts(top.Path, cancellation);
+        var cells = tallied.Counts.SelectMany(static it => it.Cells).ToList();
+        var effective = cells.Exists(static it => it.WithDues > 0) ? CoverageFigures.Effective : CoverageFigures.GatheringsOnly;
+        return new EffectiveCoverageView(
+            top.Id, top.Name, tallied.AsOf, Rights.AskPersonnel(by, top.Path) is null, coverage.LastQuarter(clock.Now()).Id,
+            [Row(null, false), .. Enum.GetValues<UnitKind>().Select(kind => Row(kind, false)), Row(null, true)],
+            new GapCounts(
+                cells.Sum(static it => it.Running - it.Covered), cells.Sum(static it => it.Running - it.Worked), cells.Sum(static it => it.Gaps),
+                tallied.Counts.Sum(static it => it.Branches), tallied.Counts.Sum(static it => it.Members)));
+
+        CoverageRow Row(UnitKind? kind, bool large)
+        {
+            var some = cells.FindAll(it => (kind is null || it.Kind == kind) && (it.Large || !large));
+            Ratio Of(Definition figure, Func<CoverageCell, int> counts) => new(figure, some.Sum(counts), some.Sum(static it => it.Running));
+            return new CoverageRow(kind, large, Of(Definitions.Covered, static it => it.Covered), Of(effective, static it => it.Effective), Of(CoverageFigures.Work, static it => it.Worked));
+        }
     }
 
     private static async Task<Answer<UnitGapsView>> Units(

@@ -44,18 +44,19 @@ public sealed class InstructorRoutes : IRoutes
     }
 
     private static async Task<Answer<StaffingView>> Figures(
-        Acting by, CoverageDoor door, Staffing staffing, TieQueries ties, WideTotals totals, string? node, CancellationToken cancellation)
+        Acting by, CoverageDoor door, Staffing staffing, TieQueries ties, TimeProvider clock, string? node, CancellationToken cancellation)
     {
         var (top, refusal) = await door.Figures(by, node, cancellation);
-        return top is null ? refusal! : (await totals.Of(top.Path, async now =>
+        if (top is null)
         {
-            var (places, round) = (await staffing.Places(top.Path, now), await ties.Round(top.Path));
-            var visited = await ties.Shares(CoverageFigures.Visited, top.Path, round, default);
-            return new StaffingView(
-                top.Id, top.Name, now, false, round.Id, places, places.Sum(static it => it.Shortfall),
-                new Ratio(CoverageFigures.Workers, places.Sum(static it => it.Needed - it.Shortfall), places.Sum(static it => it.Needed)),
-                new Ratio(CoverageFigures.Visited, visited.Sum(static it => it.Numerator), visited.Sum(static it => it.Denominator)), await ties.Counts(top.Path, now));
-        }, cancellation)) with { MayName = Rights.AskPersonnel(by, top.Path) is null };
+            return refusal!;
+        }
+
+        var (places, round, tied) = (await staffing.Places(top.Path, clock.Now(), cancellation), await ties.Round(top.Path, cancellation), await ties.Counts(top.Path, cancellation));
+        return new StaffingView(
+            top.Id, top.Name, tied.AsOf, Rights.AskPersonnel(by, top.Path) is null, round.Id, places, places.Sum(static it => it.Shortfall),
+            new Ratio(CoverageFigures.Workers, places.Sum(static it => it.Needed - it.Shortfall), places.Sum(static it => it.Needed)),
+            new Ratio(CoverageFigures.Visited, tied.Counts.Sum(static it => it.Visited), tied.Counts.Sum(static it => it.Assigned)), TieTally.Counts(tied.Counts));
     }
 
     private static async Task<Answer<OwnEnterprisesView>> Own(Acting by, TieQueries ties, HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)

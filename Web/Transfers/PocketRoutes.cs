@@ -27,7 +27,7 @@ public sealed class PocketRoutes : IRoutes
     }
 
     private static async Task<Answer<PocketView>> Read(
-        Acting by, PocketDoor door, PocketService pockets, WideTotals totals, TimeProvider clock, string? node, CancellationToken cancellation)
+        Acting by, PocketDoor door, PocketService pockets, TimeProvider clock, string? node, CancellationToken cancellation)
     {
         var (top, refusal) = await door.Open(by, node, "", cancellation);
         if (top is null)
@@ -36,7 +36,7 @@ public sealed class PocketRoutes : IRoutes
         }
 
         var now = clock.Now();
-        var figures = await totals.Of(top.Path, at => pockets.Figures(top.Path, at), cancellation);
+        var figures = await pockets.Figures(top.Path, cancellation);
         var people = await pockets.People(by, top.Path, null, null, now, cancellation: cancellation);
         return new PocketView(
             top.Id, top.Name, figures.At, PocketService.LetterDays, figures.Counts, figures.Visits, figures.Returned, figures.NeverStarted, figures.LongAway,
