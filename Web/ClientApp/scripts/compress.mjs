@@ -9,7 +9,7 @@ import { brotliCompressSync, gzipSync } from 'node:zlib'
 
 const LIMIT = 132 * 1024
 /** Smaller files do not gain. */
-const COMPRESS_FROM = 1024
+const COMPRESS_FROM = 200
 const ROOT = fileURLToPath(new URL('../../wwwroot/', import.meta.url))
 const MEMBER = ['index.html', 'src/shared/i18n/first.zh.ts']
 const SCREENS = [
