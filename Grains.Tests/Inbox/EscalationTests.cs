@@ -169,8 +169,28 @@ public sealed class EscalationTests
         Assert.Equal(
             Wait(Calendar.At(new DateOnly(2026, 10, 2), new TimeOnly(8, 30))), Decide(new Unread(Urgency.Digest, eve), eve));
         // It lapses with the next one.
-        Assert.Equal(Message, Decide(new Unread(Urgency.Digest, At("18:00", day: 13)), At("08:29", day: 17)));
+        Assert.Equal(At("08:30", day: 17), Escalation.LapsesAt(new Unread(Urgency.Digest, At("18:00", day: 13)), Days));
         Assert.Equal(Over, Decide(new Unread(Urgency.Digest, At("18:00", day: 13)), At("08:30", day: 17)));
+    }
+
+    [Fact]
+    public void A_digest_that_was_missed_while_the_hub_was_down_rings_only_within_its_working_day()
+    {
+        // Queued on Thursday for Friday, by somebody who has no quiet hours.
+        var (reminder, never) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Of(0, 0));
+
+        Assert.Equal(Message, Decide(reminder, At("17:59", day: 13), never));
+        Assert.All(
+            [At("18:00", day: 13), At("00:00:12", day: 15), At("10:00", day: 15), At("08:29", day: 16)], now => Assert.Equal(Over, Decide(reminder, now, never)));
+    }
+
+    [Fact]
+    public void Who_sleeps_by_day_gets_the_digest_when_their_quiet_hours_end()
+    {
+        var (reminder, day) = (new Unread(Urgency.Digest, At("10:00")), QuietHours.Of(8 * 60, 19 * 60));
+
+        Assert.Equal(Wait(At("19:00", day: 13)), Decide(reminder, At("08:30", day: 13), day));
+        Assert.Equal(Message, Decide(reminder, At("19:00:05", day: 13), day));
     }
 
     [Fact]

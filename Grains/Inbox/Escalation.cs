@@ -11,7 +11,7 @@ public enum Urgency
     Meeting,
     /// <summary>If still unread after <see cref="Escalation.SoonAfter"/>: an answer, a message that was hidden, a term that ended. Lapses after three days.</summary>
     Soon,
-    /// <summary>With the others of its kind on the morning of the next working day. Lapses with the morning after.</summary>
+    /// <summary>With the others of its kind on the morning of the next working day. After that day it rings no more.</summary>
     Digest,
     /// <summary>At once and at any hour: a new sign-in code. Lapses after a day.</summary>
     Security,
@@ -87,13 +87,15 @@ internal static class Escalation
     /// <summary>Between two messages to one person: 企业微信 drops silently what goes beyond 30 a minute.</summary>
     public static readonly TimeSpan Apart = TimeSpan.FromSeconds(3);
     private static readonly TimeOnly DigestAt = new(8, 30);
+    /// <summary>A digest that a fault has held up is made up for until the end of its working day.</summary>
+    private static readonly TimeOnly DigestUntil = new(18, 0);
     /// <summary>A turn comes a little after its time. One that comes later than this, after a fault, is judged by its own moment.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(1);
 
     public static Move Decide(Unread line, QuietHours quiet, WorkingDays days, DateTimeOffset now)
     {
         if (line.Settled || line.Urgency == Urgency.Never || now >= LapsesAt(line, days) || line.Sent >= GatheringMost || line.FoundersToday >= line.FoundersMost
-            || (line.RangAt is not null && (!line.Sms || line.FoundersToday is not null)))
+            || (line.RangAt is not null && (!line.Sms || line.FoundersToday is not null)) || (line.Urgency == Urgency.Digest && now >= LastTurn(line, quiet, days)))
         {
             return new Move(Step.Over);
         }
@@ -137,6 +139,14 @@ internal static class Escalation
 
     /// <summary>The moment that a message names: that of the event. A digest is one itself.</summary>
     public static DateTimeOffset EventAt(Urgency urgency, DateTimeOffset at, WorkingDays days) => urgency == Urgency.Digest ? NextDigest(at, days) : at;
+
+    /// <summary>Who sleeps by day gets the digest in the hour after their quiet hours.</summary>
+    private static DateTimeOffset LastTurn(Unread digest, QuietHours quiet, WorkingDays days)
+    {
+        var morning = NextDigest(digest.At, days);
+        var evening = days.Calendar.At(days.Calendar.DateOf(morning), DigestUntil);
+        return quiet.EndAfter(morning, days.Calendar)?.AddHours(1) is { } awake && awake > evening ? awake : evening;
+    }
 
     private static DateTimeOffset NextDigest(DateTimeOffset after, WorkingDays days)
     {
