@@ -52,6 +52,22 @@ public abstract partial class AssessmentSuite
     }
 
     [Fact]
+    public async Task An_officer_from_above_who_is_a_plain_member_of_the_branch_acts_on_its_finding_only_while_nobody_leads_it()
+    {
+        var member = await _scene.MemberAsync(_branch);
+        await _scene.OfficeAsync(member, _committee, Role.Deputy);
+        var (officer, finding) = (await ActorAsync(member.Id), await FindingAsync(major: false));
+        var view = Assert.Single((await Get<BranchAuditQueries>().Read(officer, (await ReadAsync(finding)).Audit))!.Findings);
+        Assert.Equal((false, 0), (view.IsMine, view.Steps.Length));
+        Assert.Empty(await DeskAsync(officer, MatterKind.Finding));
+        Assert.Equal((Rulebook.FindingParty, Rulebook.FindingOwn), (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw)));
+
+        await hub.Database.Execute($"update office set ended_at = {Now} where node = {_branch.Id}");
+        Assert.Single(await DeskAsync(officer, MatterKind.Finding));
+        await TakeAsync(finding, (officer, Plan));
+    }
+
+    [Fact]
     public async Task A_dispute_within_5_working_days_stops_the_clock()
     {
         var finding = await FindingAsync(major: true);

@@ -12,8 +12,9 @@ namespace Grains.Assessments;
 /// <summary>An audit of an organisation. It was held once it is reported.</summary>
 [method: ExplicitConstructor]
 public sealed record BranchAudit(
-    string Id, string Node, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] bool IsBranch, [property: JsonIgnore] string Auditor,
-    string AuditorName, DateOnly Day, DateTimeOffset AnnouncedAt, string AnnouncedBy, string Summary, DateTimeOffset? ReportedAt, DateTimeOffset? CancelledAt, int Findings, int OpenFindings)
+    string Id, string Node, string NodeName, [property: JsonIgnore] string Path, [property: JsonIgnore] bool IsBranch, [property: JsonIgnore] bool IsLed,
+    [property: JsonIgnore] string Auditor, string AuditorName, DateOnly Day, DateTimeOffset AnnouncedAt, string AnnouncedBy, string Summary, DateTimeOffset? ReportedAt,
+    DateTimeOffset? CancelledAt, int Findings, int OpenFindings)
 {
     [JsonIgnore]
     public bool IsRunning => ReportedAt is null && CancelledAt is null;
@@ -113,9 +114,9 @@ public sealed class BranchAuditQueries(HubDatabase database, Oversight oversight
     internal async Task<Finding[]> Findings(Sql which, DateTimeOffset now) =>
         [.. (await database.Query<Finding>($"select * from finding where {which} order by at, id")).Select(it => rules.At(it, now))];
 
-    internal static bool IsAuditor(AuditSides sides) => sides.HasFlag(AuditSides.Auditor) && !sides.HasFlag(AuditSides.Branch);
+    internal static bool IsAuditor(AuditSides sides) => sides.HasFlag(AuditSides.Auditor) && !sides.HasFlag(AuditSides.Inside);
 
-    internal static bool IsAbove(AuditSides sides) => sides.HasFlag(AuditSides.Above) && !sides.HasFlag(AuditSides.Branch);
+    internal static bool IsAbove(AuditSides sides) => sides.HasFlag(AuditSides.Above) && !sides.HasFlag(AuditSides.Inside);
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -138,12 +139,14 @@ public sealed class BranchAuditQueries(HubDatabase database, Oversight oversight
         _ => false,
     };
 
-    /// <summary>Whoever sits on the organisation's committee is on its side, and so is an officer from above who is one of its members.</summary>
-    private static AuditSides SidesOf(Actor by, BranchAudit audit) =>
-        (by.Offices.Any(it => it.Node == audit.Node && Rights.CommitteeRoles.Contains(it.Role)) || (audit.IsBranch && by.Path.StartsWith(audit.Path, StringComparison.Ordinal))
-            ? AuditSides.Branch : 0)
-        | (audit.Auditor == by.Member ? AuditSides.Auditor : 0)
-        | (Rights.AskSuperior(by, audit.Path) is null ? AuditSides.Above : 0);
+    /// <summary>The committee acts for its organisation. An officer from above who is one of its members does so only while it has neither secretary nor deputy.</summary>
+    private static AuditSides SidesOf(Actor by, BranchAudit audit)
+    {
+        var sits = by.Offices.Any(it => it.Node == audit.Node && Rights.CommitteeRoles.Contains(it.Role));
+        var (isMember, isAbove) = (audit.IsBranch && by.Path.StartsWith(audit.Path, StringComparison.Ordinal), Rights.AskSuperior(by, audit.Path) is null);
+        return (sits || (isMember && isAbove && !audit.IsLed) ? AuditSides.Branch : 0) | (sits || isMember ? AuditSides.Inside : 0)
+            | (audit.Auditor == by.Member ? AuditSides.Auditor : 0) | (isAbove ? AuditSides.Above : 0);
+    }
 
     private static bool IsOfficer(Actor actor) => actor.Offices.Any(static it => Rights.IsOfficer(it.Role));
 
@@ -168,6 +171,7 @@ public sealed class BranchAuditQueries(HubDatabase database, Oversight oversight
 
     internal static Sql Select(Sql which) => $"""
         select a.id, a.node, n.name as node_name, n.path, case when n.kind in ('Branch', 'JointBranch') then 1 else 0 end as is_branch,
+            case when exists (select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy') and o.ended_at is null) then 1 else 0 end as is_led,
             a.auditor, m.name as auditor_name, a.day, a.announced_at, b.name as announced_by, a.summary, a.reported_at, a.cancelled_at,
             (select count(*) from finding f where f.audit = a.id) as findings, (select count(*) from finding f where f.audit = a.id and f.closed_at is null) as open_findings
         from branch_audit a join node n on n.id = a.node join member m on m.id = a.auditor join member b on b.id = a.announced_by where {which}

@@ -32,7 +32,16 @@ public enum FindingStep
 
 /// <summary>The sides of an audit. Somebody may be on none, or on more than one.</summary>
 [Flags]
-public enum AuditSides { None = 0, Branch = 1, Auditor = 2, Above = 4 }
+public enum AuditSides
+{
+    None = 0,
+    /// <summary>Acts for the organisation.</summary>
+    Branch = 1,
+    Auditor = 2,
+    Above = 4,
+    /// <summary>Belongs to it, and so judges nothing about it.</summary>
+    Inside = 8,
+}
 
 /// <summary>Takes the next step on a finding.</summary>
 /// <param name="Text">Needed for every step but agreeing; in a plan, the step that the branch will take.</param>
@@ -86,7 +95,7 @@ public sealed class FindingRules(WorkingDays workingDays) : IFeature
             _ => (AuditSides.Above, it.State == FindingState.Deciding),
         };
         var onDispute = step is FindingStep.Withdraw or FindingStep.Sustain;
-        return side != AuditSides.Branch && sides.HasFlag(AuditSides.Branch) ? Rulebook.FindingOwn
+        return side != AuditSides.Branch && sides.HasFlag(AuditSides.Inside) ? Rulebook.FindingOwn
             : !sides.HasFlag(side) || (onDispute && sides.HasFlag(AuditSides.Auditor)) ? Rulebook.FindingParty
             : !fits || onDispute != it.DisputedAt.HasValue ? Rulebook.FindingStage
             : step == FindingStep.Dispute && !(now < it.DisputableUntil) ? Rulebook.FindingDispute
