@@ -95,5 +95,12 @@ public abstract partial class AssessmentSuite
         Assert.Empty(await DeskAsync(_above, MatterKind.SecretaryFile));
     }
 
+    [Fact]
+    public async Task The_roots_secretary_cannot_object_because_nobody_above_could_answer()
+    {
+        Assert.Equal(Rulebook.ObjectionAtRoot, await Get<SecretaryFileService>().Object(_top, _top.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
+        Assert.Empty((await FileAsync(_top, _top))!.Objections);
+    }
+
     private Task<SecretaryFile?> FileAsync(Actor by, Actor of) => Get<SecretaryFileQueries>().Read(by, of.Member, null);
 }

@@ -90,6 +90,18 @@ public abstract partial class AssessmentSuite
     }
 
     [Fact]
+    public async Task A_measure_that_a_fact_has_proved_can_still_be_dropped_but_not_moved()
+    {
+        var book = await BookAsync(Measure("讲党课", new(ProofKind.Gatherings, "lesson", 1)));
+        await ThemeDayAsync();
+        var it = Assert.Single(await MeasuresAsync(book, _above));
+        Assert.Equal((MeasureState.Done, MeasureStep.Drop), (it.State, Assert.Single(it.Steps)));
+        Assert.Equal(Rulebook.TaskStage, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(40)));
+        Assert.Null(await StepAsync(it, _above, MeasureStep.Drop));
+        Assert.Equal(new TaskProgress(0, 0, 1, null), (await Get<TaskQueries>().Read(_above, book))!.Progress);
+    }
+
+    [Fact]
     public async Task A_sheet_is_imported_whole_or_not_at_all_and_only_once()
     {
         var book = (await Get<TaskQueries>().Book(await BookAsync()))!;

@@ -1,9 +1,11 @@
+using Grains.Commands;
 using Grains.Desks;
 using Grains.Gateways;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tests.Gateways;
 using Grains.Tests.Relations;
+using Grains.Time;
 
 namespace Grains.Tests.Reports;
 
@@ -66,5 +68,23 @@ public abstract partial class RecordsSuite
         }
     }
 
+    [Fact]
+    public async Task What_is_late_stands_first_even_where_something_without_a_deadline_has_waited_longer()
+    {
+        var now = hub.Clock.Now();
+        var lines = await DeskOfAsync(
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Task, "late", null, null, now.AddHours(-1)),
+            new(MatterKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true });
+        Assert.Equal(["late", "old", "theirs"], lines.Select(static it => it.Id));
+    }
+
+    private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
+        (await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(_secretary)).Matters;
+
     private Task<Refusal?> PutOffAsync(int days) => Get<DeskService>().PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
+
+    private sealed class Waiting(Matter[] matters) : IDesk
+    {
+        public Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => Task.FromResult<IEnumerable<Matter>>(matters);
+    }
 }
