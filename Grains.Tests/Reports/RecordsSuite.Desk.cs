@@ -78,6 +78,16 @@ public abstract partial class RecordsSuite
         Assert.Equal(["late", "old", "theirs"], lines.Select(static it => it.Id));
     }
 
+    [Fact]
+    public async Task What_is_due_in_23_hours_stands_before_everything_without_a_deadline()
+    {
+        var now = hub.Clock.Now();
+        var lines = await DeskOfAsync(
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Duty, "far", null, null, now.AddDays(30)),
+            new(MatterKind.Task, "near", null, null, now.AddHours(23)), new(MatterKind.Form, "late", null, null, now.AddHours(-1)));
+        Assert.Equal(["late", "near", "old", "far"], lines.Select(static it => it.Id));
+    }
+
     private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
         (await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(_secretary)).Matters;
 

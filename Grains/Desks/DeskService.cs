@@ -30,6 +30,9 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     /// <summary>What nobody set a time for stands where it would stand with this much.</summary>
     private static readonly TimeSpan Untimed = TimeSpan.FromDays(7);
 
+    /// <summary>A deadline as close as this goes before everything that has none, however long that has waited.</summary>
+    private static readonly TimeSpan Near = TimeSpan.FromDays(7);
+
     public async Task<MattersView> Read(Actor officer, CancellationToken cancellation = default)
     {
         var now = clock.Now();
@@ -67,11 +70,12 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
             """));
     });
 
-    /// <summary>The reader's own come first, and among them what is late, then the most urgent. That one decides where its line stands.</summary>
+    /// <summary>The reader's own come first, and among them what is late or soon due, each by its deadline. The first of a line decides where that stands.</summary>
     private async Task<(string Node, Matter Matter)[]> Waiting(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
     [
         .. (await Task.WhenAll(features.Select(feature => ByPost(feature, officer, now, cancellation)))).SelectMany(static it => it)
-            .OrderBy(static it => it.Matter.Theirs).ThenByDescending(it => it.Matter.Due < now).ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
+            .OrderBy(static it => it.Matter.Theirs).ThenByDescending(it => it.Matter.Due < now + Near)
+            .ThenBy(static it => it.Matter.Due ?? it.Matter.Since + Untimed ?? DateTimeOffset.MaxValue)
             .ThenBy(static it => it.Matter.Kind).ThenBy(static it => it.Matter.Id, StringComparer.Ordinal),
     ];
 
