@@ -52,7 +52,8 @@ public abstract partial class RecordsSuite
         var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), MatterKind.Form);
         Assert.Equal(new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(), lines.Select(static it => (it.Node, it.Count, it.Late)).Order());
         var beside = Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
-        Assert.Equal((true, 0), (beside.Theirs, beside.Late));
+        Assert.Equal((true, 0, 0), (beside.Theirs, beside.Own, beside.Late));
+        Assert.All(lines, static it => Assert.Equal(1, it.Own));
     }
 
     [Fact]

@@ -7,14 +7,15 @@ namespace Grains.Desks;
 
 /// <summary>Matters of one kind at one post, with the id, the title and the date of the most urgent one.</summary>
 /// <param name="Node">Where the reader holds the post.</param>
+/// <param name="Own">How many of them are the reader's to do.</param>
 /// <param name="Late">How many of the reader's own should be done by now.</param>
 /// <param name="Since">Since when the oldest waits; absent for what only has a date.</param>
 /// <param name="Due">Absent where nothing says until when.</param>
 /// <param name="Theirs">All of them are somebody else's to do.</param>
 /// <param name="Until">When a line that was put off comes back.</param>
 public sealed record MatterView(
-    MatterKind Kind, string Node, int Count, int Late, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due, bool Theirs, string? Variant, string? To,
-    DateTimeOffset? Until, [property: JsonIgnore] bool Quiet);
+    MatterKind Kind, string Node, int Count, int Own, int Late, string Id, string? Title, DateTimeOffset? Since, DateTimeOffset? Due, bool Theirs, string? Variant,
+    string? To, DateTimeOffset? Until, [property: JsonIgnore] bool Quiet);
 
 /// <summary>What waits for the caller, the least time left first, and what they have put off.</summary>
 public sealed record MattersView(MatterView[] Matters, MatterView[] PutOff);
@@ -107,7 +108,8 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
     private static string KeyOf(Matter matter) => $"{matter.Id} {(matter.Since ?? matter.Due)?.Ms()}";
 
     private static MatterView LineOf(string node, Matter[] same, DateTimeOffset now, DateTimeOffset? until) => new(
-        same[0].Kind, node, same.Length, same.Count(it => !it.Theirs && it.Due < now), same[0].Id, same[0].Title, same.Min(static it => it.Since),
+        same[0].Kind, node, same.Length, same.Count(static it => !it.Theirs), same.Count(it => !it.Theirs && it.Due < now), same[0].Id, same[0].Title,
+        same.Min(static it => it.Since),
         // What is late shows its deadline, even where something without one has waited longer.
         same.FirstOrDefault(it => !it.Theirs && it.Due < now)?.Due ?? same[0].Due, same[0].Theirs, same[0].Variant, same[0].To, until, same.All(static it => it.Quiet || it.Theirs));
 }

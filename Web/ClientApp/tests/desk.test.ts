@@ -18,6 +18,7 @@ const row = (matter: Partial<MatterView>) =>
         node: 'b-1',
         theirs: false,
         count: 1,
+        own: 1,
         late: 0,
         id: 't-1',
         title: '傅梓超',
@@ -56,7 +57,15 @@ describe('what waits for an officer', () => {
 describe('the desk', () => {
   const KINDS = ['transfer', 'minutes', 'form', 'result', 'card'] as const
   const linesOf = (node: string) =>
-    KINDS.map((kind) => ({ kind, node, count: 3, late: kind === 'form' ? 3 : 0, id: 'x', theirs: false }))
+    KINDS.map((kind) => ({
+      kind,
+      node,
+      count: 3,
+      own: 3,
+      late: kind === 'form' ? 3 : 0,
+      id: 'x',
+      theirs: false,
+    }))
   function open(matters: MatterView[], nodes: string[]) {
     vi.stubGlobal('fetch', () => new Promise(() => undefined))
     const pinia = createPinia()
@@ -83,6 +92,14 @@ describe('the desk', () => {
       ['支部b-2', 5],
       ['支部b-1', 5],
     ])
+  })
+  it('counts only the reader’s own in its heading, and still shows the rest', () => {
+    const mixed = { ...linesOf('b-1')[0]!, own: 2 }
+    const missed = { ...mixed, kind: 'dutyMissed' as const, count: 92, own: 0, theirs: true }
+    expect(open([mixed, missed], ['b-1']).page.find('h1').text()).toBe('有 2 件事等你')
+    const { page } = open([missed], ['b-1'])
+    expect(page.find('h1').text()).toBe('工作台')
+    expect(page.text()).toContain('92 项任务未完成')
   })
   it('counts late lines for the badge, not late matters', () => {
     expect(open(linesOf('b-1'), ['b-1']).desk.late).toBe(1)

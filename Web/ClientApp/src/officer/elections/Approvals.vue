@@ -24,7 +24,7 @@ watch(() => desk.matters, list.load)
       <Matter
         v-for="(it, n) in items"
         :key="n"
-        :matter="{ ...it, node: '', count: 1, late: 0 }"
+        :matter="{ ...it, node: '', count: 1, own: 1, late: 0 }"
         :first="n === 0"
       />
     </ul>

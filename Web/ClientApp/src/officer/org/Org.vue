@@ -20,7 +20,7 @@ const now = useNow()
 const { t, day } = useFormat()
 const all = ref(false)
 const lines = computed(() => desk.matters ?? [])
-const waiting = computed(() => lines.value.reduce((sum, it) => sum + it.count, 0))
+const waiting = computed(() => lines.value.reduce((sum, it) => sum + it.own, 0))
 const posts = computed(() => new Map(session.me?.offices.map((it) => [it.node, it.nodeName])))
 const groups = computed(() => byPost(all.value ? lines.value : lines.value.slice(0, LINES_MOST)))
 
@@ -57,12 +57,12 @@ onMounted(() => {
       />
       <Loading v-else-if="!desk.matters" as="waiting" />
       <StateBlock
-        v-else-if="!waiting"
+        v-else-if="!lines.length"
         data-testid="org-quiet"
         :title="t('org.nothing')"
         :text="t('org.nothingLine')"
       />
-      <Next v-if="desk.matters && !waiting" always />
+      <Next v-if="desk.matters && !lines.length" always />
       <div class="stack" aria-live="polite">
         <section v-for="[node, matters] in groups" :key="node" data-testid="org-post">
           <h2 :class="{ 'sr-only': posts.size < 2 }">{{ posts.get(node) ?? t('org.title') }}</h2>
@@ -83,7 +83,7 @@ onMounted(() => {
       <PutOff :posts="posts" />
     </div>
     <aside class="stack">
-      <Next v-if="waiting" />
+      <Next v-if="lines.length" />
       <Tools testid="org" />
     </aside>
   </div>
