@@ -1,6 +1,6 @@
-import { mount, RouterLinkStub } from '@vue/test-utils'
+import { enableAutoUnmount, mount, RouterLinkStub } from '@vue/test-utils'
 import { createPinia } from 'pinia'
-import { beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { MatterView } from '@/shared/api/schema'
 import '@/officer'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
@@ -30,6 +30,7 @@ const row = (matter: Partial<MatterView>) =>
   })
 const leadsTo = (matter: Partial<MatterView>) => row(matter).findComponent(RouterLinkStub).props('to')
 
+enableAutoUnmount(afterEach)
 beforeAll(async () => {
   await useLocale('zh')
   await useWords(['org'])
@@ -100,6 +101,18 @@ describe('the desk', () => {
     const { page } = open([missed], ['b-1'])
     expect(page.find('h1').text()).toBe('工作台')
     expect(page.text()).toContain('92 项任务未完成')
+  })
+  it('reads itself again as a deadline passes, and only then', async () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const { desk } = open([{ ...linesOf('b-1')[0]!, due: Date.now() + 5_500 }], ['b-1'])
+    const load = vi.spyOn(desk, 'load')
+    await vi.advanceTimersByTimeAsync(5_000)
+    expect(load).not.toHaveBeenCalled()
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(load).toHaveBeenCalledOnce()
+    await vi.advanceTimersByTimeAsync(30_000)
+    expect(load).toHaveBeenCalledOnce()
   })
   it('counts late lines for the badge, not late matters', () => {
     expect(open(linesOf('b-1'), ['b-1']).desk.late).toBe(1)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, onUnmounted, ref } from 'vue'
+import { computed, onMounted, onUnmounted, ref, watch } from 'vue'
 import { tellRead } from '@/shared/api/own'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -11,7 +11,7 @@ import { useSession } from '@/shared/stores/session'
 import Matter from './Matter.vue'
 import Next from './Next.vue'
 import PutOff from './PutOff.vue'
-import { atLeast, byPost, LINES_MOST } from './matters'
+import { atLeast, byPost, changesBetween, LINES_MOST } from './matters'
 
 /** What waits for the officer, the least time left first; beside it the next gathering and the way to everything else. */
 const session = useSession()
@@ -28,6 +28,8 @@ const groups = computed(() => byPost(all.value ? lines.value : lines.value.slice
 const AGAIN_MS = 60_000
 const again = setInterval(() => document.visibilityState === 'hidden' || desk.load(), AGAIN_MS)
 onUnmounted(() => clearInterval(again))
+// The order, the badge and what was put off follow a deadline as it passes, not at the next reading.
+watch(now, (at, before) => changesBetween([...lines.value, ...desk.putOff], before, at) && desk.load())
 onMounted(() => {
   void desk.load()
   // Seen here, no phone rings for it in the morning.

@@ -68,6 +68,10 @@ export const pathOf = ({ kind, count, id, to }: MatterView): string =>
 /** The hub reads at most a page of each kind. */
 export const atLeast = (count: number): string => (count > 99 ? '99+' : `${count}`)
 
+/** Whether a deadline of these lines passed in that time, or one that was put off came back. */
+export const changesBetween = (lines: MatterView[], from: number, to: number): boolean =>
+  lines.flatMap((it) => [it.due, it.until]).some((at) => at !== undefined && from <= at && at < to)
+
 /** The rest is behind 更多. */
 export const LINES_MOST = 7
 
