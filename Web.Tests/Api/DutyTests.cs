@@ -68,6 +68,27 @@ public sealed class DutyTests(HubServer hub)
     }
 
     [Fact]
+    public async Task The_desk_names_a_member_who_was_not_seen_to_who_keeps_the_file_and_the_look_is_on_record()
+    {
+        var person = await hub.AddMemberAsync();
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        using var elsewhere = await hub.CallAsync(Tenant.OfficerElsewhere);
+        var (database, audit) = (hub.Services.GetRequiredService<HubDatabase>(), hub.Services.GetRequiredService<Grains.Audit.AuditQueries>());
+        Assert.Equal("""{"name":""}""", (await officer.GetAsync($"/api/unseen/{person.Id}/name")).Text);
+        // After this the branch's lines are not worked out again until something happens there.
+        await hub.Services.GetRequiredService<DutyBooks>().Settle(Tenant.Branch);
+        await database.Execute($"insert into unseen (member, node, since, missed, line_at) values ({person.Id}, {Tenant.Branch}, 0, 1, 0)");
+
+        (await elsewhere.GetAsync($"/api/unseen/{person.Id}/name")).Expect(HttpStatusCode.NotFound);
+        var before = await Looks();
+        Assert.Equal(person.Name, (await officer.GetAsync($"/api/unseen/{person.Id}/name")).Expect(HttpStatusCode.OK).Json.GetProperty("name").GetString());
+        Assert.Equal(before + 1, await Looks());
+        await database.Execute($"delete from unseen where member = {person.Id}");
+
+        async Task<int> Looks() => (await audit.LooksAtAsync(person.Id, null, 50, default)).Count(static it => it.Action == "unseen.look");
+    }
+
+    [Fact]
     public async Task A_member_is_told_of_a_talk_can_deny_it_and_sees_who_looked_at_the_lists()
     {
         var person = await hub.AddMemberAsync();

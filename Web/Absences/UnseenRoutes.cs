@@ -1,6 +1,7 @@
 using Grains.Absences;
 using Grains.Duties;
 using Grains.Gatherings;
+using Grains.Organisation;
 using Grains.Rules;
 using Grains.Time;
 using Grains.Transfers;
@@ -22,6 +23,7 @@ public sealed class UnseenRoutes : IRoutes
         api.MapGet("/nodes/{id}/unseen", List);
         api.MapPost("/nodes/{id}/seen-policy", async ([AsParameters] YearCall on, SetSeenPolicy asked, UnseenService unseen) =>
             Answers.Done(await on.Do(node => unseen.Set(on.By, node, asked))));
+        api.MapGet("/unseen/{id}/name", Name);
         api.MapPost("/unseen/{id}/answer", async (string id, AnswerUnseen asked, Acting by, UnseenService unseen) => Answers.Done(await unseen.Answer(by, id, asked)));
         api.MapPost("/unseen/{id}/transfer", async (string id, BeginTransfer asked, Acting by, UnseenService unseen) => Answers.Done(await unseen.Move(by, id, asked)));
         api.MapGet("/me/life", Own);
@@ -45,6 +47,14 @@ public sealed class UnseenRoutes : IRoutes
             [.. absent.Select(it => withheld.Contains(it.Member) ? it with { Member = "", Name = "" } : it)], await service.Policy(node.Id), Rights.LeadsDesk(on.By, node.Id));
     });
 
+    // The desk is read all day for its badge. The name is asked for apart, so that only a line that is shown counts as a look.
+    private static async Task<Answer<UnseenName>> Name(
+        string id, Acting by, IOrganisationStore organisation, UnseenQueries queries, WithheldNames names, Looks looks, TimeProvider clock) =>
+        await organisation.Actor(id, default) is not { } member || Rights.AskPersonnel(by, member.Path) is not null ? Rulebook.NotFound
+        : await queries.One(id, clock.Now()) is not { } line || (await names.AmongAsync(by, [new Subject(id, line.Path)], default)).Contains(id) ? new UnseenName("")
+        : await looks.NoteAsync(by.Actor.Member, UnseenActions.Look, id, "desk") is { } refusal ? refusal
+        : new UnseenName(line.Name);
+
     private static async Task<Answer<OwnLifeView>> Own(
         Acting by, UnseenQueries queries, PersonalDuties duties, GatheringQueries gatherings, TimeProvider clock, CancellationToken cancellation)
     {
@@ -60,6 +70,9 @@ public sealed class UnseenRoutes : IRoutes
 /// <summary>A branch's members who were not seen, the longest first, and those who were absent last time.</summary>
 /// <param name="MaySet">The reader may change the policy.</param>
 public sealed record UnseenView(string Name, UnseenMember[] Lines, Absentee[] Absent, SeenPolicy? Policy, bool MaySet);
+
+/// <summary>Who it is that was not seen. Empty where the line has ended, or the name is withheld from the reader.</summary>
+public sealed record UnseenName(string Name);
 
 /// <summary>What the branch's record says about the reader's organisational life.</summary>
 /// <param name="Unseen">The same line that the secretary has, if there is one.</param>

@@ -50,6 +50,15 @@ describe('what waits for an officer', () => {
     expect(late.text()).toContain('超了 2 天')
     expect(late.text()).toContain('傅梓超')
   })
+  it('names a single member who was not seen, with one look however often the desk is read', async () => {
+    const fetch = vi.fn(async () => Response.json({ name: '周海燕' }))
+    vi.stubGlobal('fetch', fetch)
+    row({ kind: 'unseen', count: 2 })
+    const line = row({ kind: 'unseen', id: 'm-1', title: undefined })
+    await vi.waitFor(() => expect(line.text()).toContain('周海燕长期没有参加组织生活'))
+    await line.setProps({ matter: { ...line.props('matter') } })
+    expect(fetch).toHaveBeenCalledOnce()
+  })
   it('does not pretend to have counted more than a page', () => {
     expect(row({ kind: 'correction', count: 200 }).text()).toContain('99+')
   })

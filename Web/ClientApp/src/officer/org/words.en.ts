@@ -81,10 +81,15 @@ const words: typeof zh = {
   },
   unseen: {
     one: '1 member has not been seen for months',
+    named: '{title} has not been seen for months',
     many: '{n} members have not been seen for months',
     act: 'See who',
     line: '',
-    asks: { one: 'A member who was not seen asks to be contacted', line: 'Somebody asks to be contacted' },
+    asks: {
+      one: 'A member who was not seen asks to be contacted',
+      named: '{title} has not been seen and asks to be contacted',
+      line: 'Somebody asks to be contacted',
+    },
     case: { line: 'There is a case for the branch to decide' },
   },
   absent: {

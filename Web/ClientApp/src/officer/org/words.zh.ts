@@ -67,10 +67,11 @@ export default {
   },
   unseen: {
     one: '1 位党员长期没有参加组织生活',
+    named: '{title}长期没有参加组织生活',
     many: '{n} 位党员长期没有参加组织生活',
     act: '看名单',
     line: '',
-    asks: { one: '1 位长期未参加的党员请你联系', line: '有人请你联系' },
+    asks: { one: '1 位长期未参加的党员请你联系', named: '{title}长期未参加，请你联系', line: '有人请你联系' },
     case: { line: '有人需要支部核实研究' },
   },
   absent: { one: '上次有 1 人无故缺席', many: '上次有 {n} 人无故缺席', act: '看名单', line: '' },
