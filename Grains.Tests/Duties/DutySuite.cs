@@ -1,3 +1,4 @@
+using Grains.Bulletins;
 using Grains.Commands;
 using Grains.Corrections;
 using Grains.Desks;
@@ -6,6 +7,7 @@ using Grains.Gatherings;
 using Grains.Minutes;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.SecretaryFiles;
 using Grains.Statistics;
 using Grains.Tests.Relations;
 using Grains.Time;
@@ -138,6 +140,24 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
 
         async Task<(DutyState, DutyState, DutyState)> States(RosterNode node) =>
             (await year.State(DutyIds.Lesson, "2026-Q1", node), await year.State(DutyIds.ThemeDay, "2026-02", node), await year.State(DutyIds.ThemeDay, "2026-03", node));
+    }
+
+    [Fact]
+    public async Task The_bulletin_and_the_debrief_count_a_lesson_of_the_level_above_and_one_within_a_theme_day_as_the_duties_do()
+    {
+        var year = await YearScene.Found(hub, Before);
+        await year.Hold("2026-02-13 16:00", ThemeDay, year.Members, agenda: ["书记讲党课"]);
+        await year.Hold("2026-04-17 16:00", Lesson, [year.Above, .. year.Members], node: year.Root, by: year.Above);
+        Assert.Equal((Done, Done), (await year.State(DutyIds.Lesson, "2026-Q1"), await year.State(DutyIds.Lesson, "2026-Q2")));
+
+        Assert.Equal([new(Lesson, 1), new(ThemeDay, 1)], await Listed(year.Branch, "2026-Q1"));
+        Assert.Equal([new(Lesson, 1)], await Listed(year.Branch, "2026-Q2"));
+        Assert.Equal([new(Lesson, 2), new(ThemeDay, 1)], await Listed(year.Root, "2026"));
+        var file = await year.Get<SecretaryFileQueries>().Read(year.Secretary, year.Secretary.Member, 2026);
+        Assert.Equal([Lesson, ThemeDay, Lesson], file!.Gatherings.SelectMany(static it => it.CountsAs));
+
+        async Task<HeldKind[]> Listed(RosterNode node, string period) => (await year.Get<BulletinQueries>().Read(
+            year.Above, (await year.Get<BulletinService>().Draft(year.Above, node.Id, new DraftBulletin(People.Request(), period))).Result))!.Facts.Held;
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Grains.Duties;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Statistics;
@@ -9,7 +10,7 @@ using Storage.Queries;
 namespace Grains.Bulletins;
 
 /// <summary>Bulletins as people read them, and the facts from which they are drafted.</summary>
-public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, DutyQueries duties, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>What stands in place of a name without consent.</summary>
     public const string Somebody = "某同志";
@@ -97,7 +98,7 @@ public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, H
         var figures = await catalogue.Count([.. Figures.Select(catalogue.Find).OfType<Definition>()], new NodeRow(row.Node, null, default, row.NodeName, row.Path), period);
         return new BulletinFacts(
             clock.Now(),
-            [.. await database.Query<HeldKind>($"select g.type, count(*) as count from gathering g where {signed} group by g.type order by g.type")],
+            [.. await Held(row.Path, period, signed)],
             [.. figures.Select(static it => new BulletinFigure(it.Id, it.Numerator, it.Denominator, it.Tenths))],
             [.. await database.Query<string>($"""
                 select d.text from gathering g join published_decision d on d.gathering = g.id
@@ -107,6 +108,24 @@ public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, H
             await database.First<int>($"select count(*) from member where node in ({below}) and joined_on >= {period.First} and joined_on <= {period.Last} and category in ('Full', 'Probationary', 'Disciplined')"),
             await database.First<int>($"select coalesce(sum(members), 0) from transfer where target in ({below}) and coalesce(source, '') not in ({below}) and {accepted}"),
             await database.First<int>($"select coalesce(sum(members), 0) from transfer where source in ({below}) and coalesce(target, '') not in ({below}) and {accepted}"));
+    }
+
+    /// <summary>The organisation's own gatherings and those of others that count for it, each also under the kinds whose duties it does.</summary>
+    private Task<IReadOnlyList<HeldKind>> Held(string path, Period period, Sql signed)
+    {
+        Sql all = $"select g.id, g.type from gathering g where {signed} union select gathering, kind from met where kind <> 'Flash'";
+        foreach (var (kind, duty) in Serving.Within)
+        {
+            Sql served = $"{all} union select gathering, {kind} from met where ' ' || duties || ' ' like {"% " + duty + " %"}";
+            all = served;
+        }
+
+        return database.Query<HeldKind>($"""
+            with met as (
+                select distinct h.gathering, h.kind, h.duties from node n cross join held h
+                where n.path >= {path} and n.path < {Paths.End(path)} and h.node = n.id and {duties.Opened(period)} and h.signed = 1 and h.present > 0 and (h.valid = 1 or h.tallied = 1))
+            select type, count(*) as count from ({all}) counted group by type order by type
+            """);
     }
 
     private async Task<BulletinList> Page(Sql which, int offset)

@@ -27,6 +27,9 @@ public static class Serving
 {
     public const int Most = 3;
 
+    /// <summary>The kinds that can take place within another, such as a lesson within a theme day, with their duties.</summary>
+    internal static readonly (GatheringType Kind, string Duty)[] Within = [(Lesson, DutyIds.Lesson), (ThemeDay, DutyIds.ThemeDay), (BranchMeeting, DutyIds.BranchMeeting)];
+
     /// <summary>The duty of its kind, then those that these words name.</summary>
     /// <param name="rules">The duties that run on its day.</param>
     public static string[] Named(Hosted host, GatheringType kind, IEnumerable<string> words, DutyRule[] rules)

@@ -11,10 +11,11 @@ public sealed class FileDuties(HubDatabase database, DutyQueries duties, HubCale
 {
     /// <summary>The valid ones, the latest first.</summary>
     internal async Task<IEnumerable<FileGathering>> Gatherings(string[] nodes, Period year, CancellationToken cancellation) =>
-        (await database.Query<(string Id, string Node, string Topic, GatheringType Type, DateTimeOffset At)>($"""
-            select h.gathering, h.node, g.topic, h.kind, h.opened_at from held h join gathering g on g.id = h.gathering
+        (await database.Query<(string Id, string Node, string Topic, GatheringType Type, DateTimeOffset At, string Duties)>($"""
+            select h.gathering, h.node, g.topic, h.kind, h.opened_at, h.duties from held h join gathering g on g.id = h.gathering
             where h.node in {nodes} and {duties.Opened(year)} and h.valid = 1 order by h.opened_at desc
-            """, cancellation)).Select(it => new FileGathering(it.Id, it.Node, it.Topic, it.Type, calendar.DateOf(it.At)));
+            """, cancellation)).Select(it => new FileGathering(it.Id, it.Node, it.Topic, it.Type, calendar.DateOf(it.At),
+                [.. Serving.Within.Where(within => it.Duties.Split(' ').Contains(within.Duty)).Select(static within => within.Kind).Prepend(it.Type).Distinct()]));
 
     /// <summary>A duty that is done belongs to the day of its fact, any other to the last day of its period.</summary>
     internal async Task<Counted> Of(FileTerm[] terms, Period year, CancellationToken cancellation)

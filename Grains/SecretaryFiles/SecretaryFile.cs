@@ -11,8 +11,8 @@ public enum FileFigure { Terms, Gatherings, Duties, Visits, Audits, Ratings }
 /// <summary>The parts of a debrief that are the secretary's words. The names are stored; never rename one.</summary>
 public enum DebriefPart { Work, Problems, Plans }
 
-[method: ExplicitConstructor]
-public sealed record FileGathering(string Id, [property: JsonIgnore] string Node, string Topic, GatheringType Type, DateOnly Day);
+/// <param name="CountsAs">Its kind, and those whose duties it does too.</param>
+public sealed record FileGathering(string Id, [property: JsonIgnore] string Node, string Topic, GatheringType Type, DateOnly Day, [property: JsonIgnore] GatheringType[] CountsAs);
 
 [method: ExplicitConstructor]
 public sealed record FileVisit(string Enterprise, DateOnly Day);

@@ -53,7 +53,8 @@ public static class DebriefDocument
 
     private static IEnumerable<string> Figures(SecretaryFile file) =>
     [
-        $"有效组织生活 {file.Gatherings.Length} 次" + string.Concat(file.Gatherings.GroupBy(static it => it.Type).Select(static same => $"，{same.Key.Word()} {same.Count()} 次")) + "。",
+        $"有效组织生活 {file.Gatherings.Length} 次" + string.Concat(file.Gatherings.SelectMany(static it => it.CountsAs).CountBy(static it => it).Select(static it => $"，{it.Key.Word()} {it.Value} 次"))
+            + "（含参加上级或联合举办的；一次活动兼作几项的，各计一次）。",
         $"年度任务：完成 {file.Duties.Numerator} 项 ÷ 应完成 {file.Duties.Denominator} 项 = {Percent(file.Duties.Tenths)}。",
         FormattableString.Invariant($"本人学时 {file.Hours}{(file.HoursTarget is { } target ? $"，目标 {target}" : "")}。"),
         $"走访企业 {file.Visits.Length} 次。",

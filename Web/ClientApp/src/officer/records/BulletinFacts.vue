@@ -19,6 +19,7 @@ const { t, term, dayClock } = useFormat()
           .join(t('waiting.comma')) || t('records.bulletins.noneHeld')
       }}
     </p>
+    <p v-if="bulletin.facts.held.length" class="small quiet">{{ t('records.bulletins.counted') }}</p>
     <Figure
       v-for="it in bulletin.facts.figures"
       :key="it.definition"

@@ -84,6 +84,8 @@ const words: typeof zh = {
     none: 'There are no bulletins yet.',
     draft: 'Draft a bulletin',
     held: 'Gatherings',
+    counted:
+      'Signed gatherings, including those held above or jointly. One that serves several duties counts for each.',
     times: '{kind}: {n}',
     noneHeld: 'No gathering of this period has been signed yet.',
     people: 'Members',

@@ -73,6 +73,7 @@ export default {
     none: '还没有党务公开。',
     draft: '起草',
     held: '组织生活',
+    counted: '只计已签署的，含参加上级或联合举办的；一次活动兼作几项的，各计一次。',
     times: '{kind} {n} 次',
     noneHeld: '本期还没有已签署的组织生活。',
     people: '党员队伍',
