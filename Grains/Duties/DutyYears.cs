@@ -26,8 +26,10 @@ public sealed record DutyRow(string Id, string Zh, string En, Cycle Cycle, Gathe
 /// <param name="Done">Of the periods that have begun.</param>
 /// <param name="Acts">The reader is one of those who have to act for it.</param>
 /// <param name="KeepsFiles">The reader may see its people by name.</param>
+/// <param name="FiguresOnly">The reader is on the sector line: no names, reasons or facts behind the cells.</param>
 public sealed record DutyYear(
-    string Node, string Name, NodeKind Kind, int Year, int FirstYear, DateTimeOffset AsOf, Ratio Done, Ratio Attendance, DutyRow[] Rows, bool Acts, bool KeepsFiles);
+    string Node, string Name, NodeKind Kind, int Year, int FirstYear, DateTimeOffset AsOf, Ratio Done, Ratio Attendance, DutyRow[] Rows, bool Acts, bool KeepsFiles,
+    bool FiguresOnly);
 
 /// <summary>A gathering to summon for a duty.</summary>
 /// <param name="Node">The branch, or the first of its groups that has not met.</param>
@@ -58,8 +60,8 @@ public sealed class DutyYears(
         }
 
         var (lines, planned) = (await duties.Lines([node.Id], year), await plans.Of([(node.Id, node.Path)], versions, now));
-        var held = await duties.Gatherings([node.Id], year);
-        var reasons = (await database.Query<(string Duty, string Period, MissedReason Reason, string By)>($"""
+        var (held, figuresOnly) = (await duties.Gatherings([node.Id], year), !Rights.IsOfficerOf(by, node.Path));
+        var reasons = (figuresOnly ? [] : await database.Query<(string Duty, string Period, MissedReason Reason, string By)>($"""
             select d.duty, d.period, d.reason, m.name from duty d join member m on m.id = d.reason_by where d.node = {node.Id} and {duties.Ends(year)} and d.state = 'Missed'
             """)).ToDictionary(static it => (it.Duty, it.Period), static it => ((MissedReason?)it.Reason, it.By));
         var rows = versions.Schedule(year).Where(it => lines.Any(line => line.Duty == it.Rule.Id) || Owes(node.Kind, it.Rule)).GroupBy(static it => (it.Rule.Id, it.Rule.Cycle))
@@ -70,7 +72,7 @@ public sealed class DutyYears(
             node.Id, node.Name, node.Kind, year.First.Year, calendar.DateOf(await database.First<DateTimeOffset>($"select created_at from node where id = {node.Id}")).Year, now,
             new Ratio(DutyQueries.Duties, lines.Count(static it => it.State == DutyState.Done), lines.Count(static it => it.IsOwed)),
             new Ratio(DutyQueries.Attendance, attended.Sum(static it => it.Present), attended.Sum(static it => it.Expected)),
-            [.. rows], (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member), Rights.AskPersonnel(by, node.Path) is null);
+            [.. rows], (await responsible.Along([node.Path], now)).Acting(node.Path).Contains(by.Member), Rights.AskPersonnel(by, node.Path) is null, figuresOnly);
 
         static DutyRow Row(DutyRule rule, DutyCell[] cells) => new(rule.Id, rule.Zh, rule.En, rule.Cycle, Serving.KindFor(rule), cells);
 
@@ -88,7 +90,7 @@ public sealed class DutyYears(
             var (reason, reasonBy) = reasons.GetValueOrDefault((rule.Id, period.Id));
             var closed = held.FirstOrDefault(it => it.Gathering == line.Proof)?.ClosedAt;
             return new DutyCell(
-                period.Id, period.First, last, period.Holds(today), line.State, line.Have, line.Needs, line.Proof, line.At,
+                period.Id, period.First, last, period.Holds(today), line.State, line.Have, line.Needs, figuresOnly ? null : line.Proof, line.At,
                 line.State == DutyState.Open && left <= CountedDays ? left : null,
                 line.State == DutyState.ToSign && closed?.AddDays(versions.On(period.First).SignDays) < now, reason, reasonBy);
         }

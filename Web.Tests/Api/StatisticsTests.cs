@@ -76,6 +76,34 @@ public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task On_the_sector_line_a_superior_reads_a_branchs_year_without_its_facts_and_people()
+    {
+        using var elsewhere = await hub.SignInAsync(Tenant.OfficerElsewhere);
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        var (database, year) = (hub.Services.GetRequiredService<HubDatabase>(), $"/api/nodes/{Tenant.Branch}/duties?year=2020");
+        await database.Execute($"""
+            insert into duty (node, ends_at, duty, period, state, have, needs, proof, reason, reason_by) values
+                ({Tenant.Branch}, 1583000000000, 'themeDay', '2020-02', 'Done', 0, 0, 'g-proof', null, null),
+                ({Tenant.Branch}, 1585000000000, 'themeDay', '2020-03', 'Missed', 0, 0, null, 'Busy', {Tenant.Officer.Id})
+            """);
+        (await elsewhere.GetAsync(year)).Expect(HttpStatusCode.NotFound);
+        await SectorAsync(Tenant.Elsewhere);
+        try
+        {
+            var (whole, figures) = (await officer.GetAsync(year), (await elsewhere.GetAsync(year)).Expect(HttpStatusCode.OK));
+            Assert.Equal(whole.Json.GetProperty("done").ToString(), figures.Json.GetProperty("done").ToString());
+            Assert.All(["g-proof", "reasonBy", "busy"], it => Assert.Equal((true, false), (whole.Text.Contains(it, StringComparison.Ordinal), figures.Text.Contains(it, StringComparison.Ordinal))));
+            (await elsewhere.GetAsync($"/api/nodes/{Tenant.Branch}/duties/people")).Expect(HttpStatusCode.NotFound);
+            (await elsewhere.GetAsync($"/api/nodes/{Tenant.Branch}/unseen")).Expect(HttpStatusCode.NotFound);
+        }
+        finally
+        {
+            await SectorAsync(null);
+            await database.Execute($"delete from duty where node = {Tenant.Branch} and period in ('2020-02', '2020-03')");
+        }
+    }
+
+    [Fact]
     public async Task Files_hold_both_figures_of_each_ratio_and_are_on_record()
     {
         using var above = await hub.SignInAsync(Tenant.OfficerAbove);

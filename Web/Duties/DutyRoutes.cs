@@ -1,6 +1,7 @@
 using Grains.Duties;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Statistics;
 using Grains.VirtualBranches;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -8,6 +9,7 @@ using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
 using Web.SignIn;
+using Web.Statistics;
 
 namespace Web.Duties;
 
@@ -21,8 +23,7 @@ public sealed class DutyRoutes : IRoutes
         api.MapPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) => Answers.Done(await policies.Set(by, asked)));
         api.MapGet("/nodes/{id}/this-month", async Task<Answer<BranchThisMonth>> (string id, Acting by, NodeDoor door, ThisMonth month, CancellationToken cancellation) =>
             await door.OpenAsync(id, by.Actor, cancellation) is { } place && !Outside.IsOutside(place.Node.Path) ? await month.Of(place.Node) : Rulebook.NotFound);
-        api.MapGet("/nodes/{id}/duties", ([AsParameters] YearCall on, DutyYears years, int? year) =>
-            on.Read<DutyYear>(async node => await years.Read(on.By, node, year) is { } view ? view : Rulebook.Invalid));
+        api.MapGet("/nodes/{id}/duties", Year);
         api.MapGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
             on.Read<DutyProposal>(async node => await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal ? proposal : Rulebook.DutyNoGathering));
         api.MapGet("/nodes/{id}/duties/branches", ([AsParameters] YearCall on, BranchTable table, string? after, CancellationToken cancellation, bool help = false) =>
@@ -33,6 +34,14 @@ public sealed class DutyRoutes : IRoutes
         api.MapPost("/nodes/{id}/activist-reviews", async ([AsParameters] YearCall on, ReviewActivist asked, PersonalDuties duties) =>
             Answers.Done(await on.Do(node => duties.Review(on.By, node, asked))));
         api.MapPost("/me/talks/{id}/deny", async (string id, DenyTalk asked, Acting by, PersonalDuties duties) => Answers.Done(await duties.Deny(by, id, asked)));
+    }
+
+    private static async Task<Answer<DutyYear>> Year([AsParameters] YearCall on, DutyYears years, StatisticsDoor figures, int? year)
+    {
+        return await figures.OpenAsync(on.Id, on.By.Actor.Member, Line.Sector, default) is { Officer: true, Names: false } sector
+            ? await Read(sector.Node) : await on.Read(Read);
+
+        async Task<Answer<DutyYear>> Read(NodeRow node) => await years.Read(on.By, node, year) is { } view ? view : Rulebook.Invalid;
     }
 
     private static Task<Answer<DutyPerson[]>> People([AsParameters] YearCall on, PersonalDuties duties, WithheldNames names, Looks looks, string? duty) =>

@@ -89,6 +89,13 @@ const tiles = computed(() => {
             </label>
           </div>
           <div v-if="session.isOfficer" class="row">
+            <RouterLink
+              v-if="counts.kind === 'branch' || counts.kind === 'jointBranch'"
+              class="button slim"
+              :to="`/org/year/${counts.node}`"
+              data-testid="stats-year"
+              >{{ t('stats.theYear') }}</RouterLink
+            >
             <a class="button slim" :href="exportOf(counts.node, 'csv', line)" download data-testid="stats-csv"
               >CSV</a
             >

@@ -2,6 +2,7 @@ import type zh from './words.zh'
 
 const words: typeof zh = {
   above: 'Organisations above',
+  theYear: 'The year',
   asOf: 'as of {at}',
   lag: '{n} s behind',
   line: 'Counted by',

@@ -1,5 +1,6 @@
 export default {
   above: '上级组织',
+  theYear: '年度',
   asOf: '截至 {at}',
   lag: '滞后 {n} 秒',
   line: '统计口径',

@@ -102,7 +102,11 @@ useEvent('news', load)
       <Stale :refusal="refusal" :as-of="data.asOf" />
       <div v-if="isBranch" class="card figures">
         <Figure :ratio="data.done" :as-of="data.asOf" />
-        <Figure :ratio="data.attendance" :as-of="data.asOf" :to="`/org/ledger?node=${node}`" />
+        <Figure
+          :ratio="data.attendance"
+          :as-of="data.asOf"
+          :to="data.figuresOnly ? undefined : `/org/ledger?node=${node}`"
+        />
       </div>
       <nav class="row" :aria-label="t('year.more')">
         <RouterLink
@@ -120,7 +124,7 @@ useEvent('news', load)
         @plan="planning = $event.id"
         @explain="(row, cell) => (explaining = [row.id, cell.period])"
       />
-      <Branches v-if="!isBranch && data.kind !== 'group'" :key="node" :node="node" />
+      <Branches v-if="!isBranch && data.kind !== 'group' && !data.figuresOnly" :key="node" :node="node" />
       <PlanSheet
         v-if="planned"
         :node="node"
