@@ -98,6 +98,20 @@ public abstract partial class ContactSuite
     }
 
     [Fact]
+    public async Task An_employee_who_is_not_secretary_reads_the_filing_that_names_them_but_it_holds_nothing_and_namesakes_read_none()
+    {
+        var (deputy, namesake) = (await PersonAsync(_branch, "周敏", Role.Deputy), await PersonAsync(_branch, "王伟"));
+        await PersonAsync(_branch, "王伟");
+        Assert.Equal((null, null), (await FileAsync("周敏"), await FileAsync("王伟")));
+
+        var line = Assert.Single(await Filings.Of(deputy, 0));
+        Assert.Equal(("周敏", null, true, false), (line.Filing.Named, line.Secretary, line.IsOwn, line.MayAnswer));
+        Assert.Equal([ContactNews.ContractFiled], await NewsAsync(deputy));
+        Assert.Empty(await Filings.Of(namesake, 0));
+        Assert.Null(await Get<OfficeService>().End(Committee, _branch.Id, new EndOffice(Request, deputy.Member, Role.Deputy, "合同解除")));
+    }
+
+    [Fact]
     public async Task A_new_policy_leaves_a_running_clock_alone()
     {
         var policies = Get<ContactPolicies>();

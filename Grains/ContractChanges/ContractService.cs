@@ -24,7 +24,7 @@ public sealed class ContractService(
             return Rulebook.ContactName;
         }
 
-        var (member, node, path) = await Secretary(contact, named, now) ?? (null, contact.Node, contact.Path);
+        var (member, node, path) = await Secretary(contact, named, now) ?? (await Employee(contact, named), contact.Node, contact.Path);
         var filed = await File(asked.Change, member, node, path, contact.Id, named, now);
         return member is null ? filed : Parties.Call(member, node, now).Then(filed);
     });
@@ -105,8 +105,17 @@ public sealed class ContractService(
         order by case when p.node = {contact.Node} then 0 else 1 end, n.path limit 1
         """);
 
+    /// <summary>The member of this name whom the enterprise has declared or has in its own organisation. Of two namesakes, neither may read what is perhaps about the other.</summary>
+    private async Task<string?> Employee(EnterpriseContact contact, string named) => await database.Query<string>($"""
+        select m.id from enterprise_member d join member m on m.id = d.member where d.enterprise = {contact.Enterprise} and d.ended_at is null and m.name = {named}
+        union select m.id from node n join member m on m.node = n.id
+            where {contact.Cover == UnitCover.Own} = 1 and n.path >= {contact.Path} and n.path < {Paths.End(contact.Path)} and m.name = {named}
+        limit 2
+        """) is [var only] ? only : null;
+
     private Task<IReadOnlyList<ContractRow>> Read(Sql which, int count = 1, int skip = 0, CancellationToken cancellation = default) => database.Query<ContractRow>($"""
-        select f.id, f.named, f.kind, f.effective_on, f.text, f.at, f.late, f.due_at, f.state, f.answer, f.answered_at, f.member, m.name as secretary,
+        select f.id, f.named, f.kind, f.effective_on, f.text, f.at, f.late, f.due_at, f.state, f.answer, f.answered_at, f.member,
+            case when {ContractHold.OfSecretary} then m.name end as secretary,
             n.id as node, n.name as node_name, n.path, e.name as enterprise, c.name as contact, a.name as answered_by
         from contract_filing f join node n on n.id = f.node left join member m on m.id = f.member left join member a on a.id = f.answered_by
         left join enterprise_contact c on c.id = f.contact left join enterprise e on e.id = c.enterprise

@@ -54,7 +54,9 @@ const answer = (id: string, objects: boolean) => (requestId: string) =>
           :answered-by="it.answeredBy"
           :mine="it.mayAnswer"
         >
-          <p v-if="!it.secretary" class="small quiet">{{ t('contacts.contracts.noSecretary') }}</p>
+          <p v-if="!it.secretary" class="small quiet">
+            {{ t(it.isOwn ? 'contacts.contracts.notSecretary' : 'contacts.contracts.noSecretary') }}
+          </p>
           <div v-if="it.mayAnswer" class="row">
             <ActButton
               v-for="act in ['acknowledge', 'object']"

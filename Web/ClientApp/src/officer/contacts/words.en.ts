@@ -63,6 +63,7 @@ export default {
       objected: 'Objected to',
     },
     late: 'Filed late',
+    notSecretary: 'The enterprise named you. As you are not a secretary, this changes nothing in Hub.',
     noSecretary: 'Hub knows no secretary of this name at the enterprise. Please ask the enterprise.',
     acknowledge: 'Acknowledge',
     object: 'Object',

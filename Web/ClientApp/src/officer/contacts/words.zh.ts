@@ -60,6 +60,7 @@ export default {
       objected: '上级有异议',
     },
     late: '迟报',
+    notSecretary: '企业的备案写了你的名字。你不是书记，这份备案不影响你在系统里的任何记录。',
     noSecretary: '系统里这家企业没有叫这个名字的书记，请向企业核实。',
     acknowledge: '确认',
     object: '提出异议',
