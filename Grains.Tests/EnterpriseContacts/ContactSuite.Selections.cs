@@ -161,6 +161,21 @@ public abstract partial class ContactSuite
         Assert.Equal(new ScoreDispute("漏加了一页", line.Due!.Value, 59, "确实漏了"), (await Seen.Own(link))!.Scores[0].Dispute);
     }
 
+    [Fact]
+    public async Task Somebody_without_an_account_applies_once_for_a_post_whatever_link_they_bring()
+    {
+        await OpenAsync();
+        var twice = await Task.WhenAll(Apply("13800138000"), Apply("138 0013 8000"));
+        Assert.Equal([Rulebook.SelectionEntered], twice.OfType<Refusal>());
+        Assert.Null(await Apply("13800138001"));
+
+        _enterprise = await EnterpriseAsync(_branch, UnitCover.Own);
+        await OpenAsync();
+        Assert.Null(await Apply("13800138000"));
+
+        Task<Refusal?> Apply(string phone) => Candidates.Apply(null, _selection, new EnterSelection(Request, Ids.New(""), null, "甲", phone, "做过五年党务"));
+    }
+
     private async Task OpenAsync(QuizQuestion[]? questions = null)
     {
         _selection = (await Selections.Open(Committee, new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(10), questions))).Result;

@@ -13,7 +13,7 @@ public sealed class Candidates(CommandRunner commands, HubDatabase database, Sel
     private const int StrangersMost = 1_000;
     private const int DisputeDays = 5;
 
-    /// <param name="by">Null for somebody without an account. Nothing is looked up about them.</param>
+    /// <param name="by">Null for somebody without an account. They are compared with the other candidates only, never with the roster.</param>
     public Task<Refusal?> Apply(Actor? by, string id, EnterSelection asked) =>
         commands.Run(by?.Member ?? PersonalLink.Hash(asked.Link), asked.RequestId, $"apply {id}", now => Enter(id, asked, asked.Link is null ? by : null, null, now));
 
@@ -67,7 +67,8 @@ public sealed class Candidates(CommandRunner commands, HubDatabase database, Sel
 
         var (application, link) = (Ids.New("ap-"), member is null ? PersonalLink.Hash(asked.Link) : null);
         var (name, phone) = member is null ? (Typed.Line(asked.Name, Typed.NameMost), RosterWords.ToTypedPhone(asked.Phone)) : (member.Name, RosterWords.ToTypedPhone(asked.Phone) ?? "");
-        Sql twice = member is null ? (Sql)$"link = {link}" : $"selection = {id} and member = {member.Member}";
+        // The browser makes a new link each time, so somebody without an account is known by name and phone.
+        Sql twice = member is null ? (Sql)$"link = {link} or (selection = {id} and name = {name} and phone = {phone})" : $"selection = {id} and member = {member.Member}";
         var refusal = !selection.TakesApplications(now) ? Rulebook.SelectionClosed
             : member is null && !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
             : name is null ? Rulebook.ContactName
