@@ -194,6 +194,19 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         async Task<int> Told(Actor member) => (await year.Get<LateEntries>().Listing(member.Member, default, default)).Count;
     }
 
+    [Fact]
+    public async Task An_officer_cannot_enter_the_same_gathering_late_twice()
+    {
+        var year = await YearScene.Found(hub, Before);
+        year.Go("2026-03-20 18:00");
+        var twice = await Task.WhenAll(Enter("14:00"), Enter("14:30"));
+        Assert.Equal([Rulebook.GatheringTwice.After(year.Secretary.Name)], twice.Select(static it => it.Refusal).OfType<Refusal>());
+        Assert.Null((await Enter("15:30")).Refusal);
+
+        Task<Outcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
+            People.Request(), ThemeDay, "植树", YearScene.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(), 60, [year.Secretary.Member]));
+    }
+
     private static Period Of(string period) => Period.Parse(period)!.Value;
 
     private static async Task<(long, long)> Figure(YearScene year, Definition figure, string period)

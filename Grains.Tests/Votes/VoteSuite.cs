@@ -361,7 +361,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var meeting = await VotingMeeting.Found(hub, 13, _committee);
         Assert.Equal(Rulebook.LateTime, (await Enter(7, daysAgo: 0)).Refusal);
-        meeting.Id = (await Enter(6)).Result;
+        meeting.Id = (await Enter(6, daysAgo: 4)).Result;
         Assert.Equal("vote.gate", (await meeting.Open(VoteMethod.Paper))?.Rule);
         meeting.Id = (await Enter(7)).Result;
         Assert.Equal(Rulebook.VoteOnPaper, await meeting.Open());

@@ -65,7 +65,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
         Sql twin = $"""
             select t.summoner_name from gathering t join late_entry l on l.gathering = t.id
-            where t.node_path = {place.Path} and t.type = {asked.Type} and t.summoner <> {by.Member}
+            where t.node_path = {place.Path} and t.type = {asked.Type}
                 and t.opens_at < {charter.OpensAt.AddMinutes(asked.Minutes)} and t.closes_at > {charter.OpensAt}
             """;
         if (await database.First<string>(twin) is { } first)
