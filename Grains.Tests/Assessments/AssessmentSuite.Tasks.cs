@@ -102,6 +102,17 @@ public abstract partial class AssessmentSuite
     }
 
     [Fact]
+    public async Task A_ratio_with_nothing_to_divide_by_starts_from_no_figure_and_not_from_0_percent()
+    {
+        var attendance = Measure("到会率", new(ProofKind.Ratio, "attendance", 1_000));
+        var early = await BookAsync(attendance);
+        await ThemeDayAsync();
+        var (first, second) = (Assert.Single(await MeasuresAsync(early, _above)), Assert.Single(await MeasuresAsync(await BookAsync(attendance), _above)));
+        Assert.Equal((null, 800), (first.Evidence.Proof.From, first.Share));
+        Assert.Equal((800, 0), (second.Evidence.Proof.From, second.Share));
+    }
+
+    [Fact]
     public async Task A_sheet_is_imported_whole_or_not_at_all_and_only_once()
     {
         var book = (await Get<TaskQueries>().Book(await BookAsync()))!;

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Grains.Assessments;
 using Grains.Coverage;
 using Grains.Duties;
@@ -26,12 +27,17 @@ public enum ProofKind
 /// <param name="Target">Tenths of a percent for a ratio, otherwise how many.</param>
 public sealed record ProofPlan(ProofKind Kind, [Optional] string? Subject, [Optional] int? Target);
 
-/// <param name="Origin">Where a ratio stood when the proof was named. Progress counts from there.</param>
-public sealed record Proof(ProofKind Kind, string Subject, int Origin, int Target)
+/// <param name="Origin"><see cref="From"/> as it is stored.</param>
+public sealed record Proof(ProofKind Kind, string Subject, [property: JsonIgnore] int Origin, int Target)
 {
+    public const int NoOrigin = -1;
+
+    /// <summary>Where a ratio stood when the proof was named. Progress counts from there. Absent where there was nothing to divide by, or no way to go.</summary>
+    public int? From => Origin == NoOrigin ? null : Origin;
+
     /// <summary>How far a value has come towards the target, in thousandths. Only reaching it gives the whole.</summary>
     public int Share(long value) => Kind == ProofKind.Account ? 0
-        : value >= Target ? TaskProgress.Whole : (int)(Math.Max(0, value - Origin) * TaskProgress.Whole / (Target - Origin));
+        : value >= Target ? TaskProgress.Whole : (int)(Math.Max(0, value - (From ?? 0)) * TaskProgress.Whole / (Target - (From ?? 0)));
 }
 
 /// <summary>A proof with what the facts say now: a ratio, or a count.</summary>
@@ -63,7 +69,8 @@ public sealed class Proofs(
     public Proof? Parse(ProofPlan? plan) => plan switch
     {
         { Kind: ProofKind.Account } => new Proof(plan.Kind, "", 0, 1),
-        { Kind: ProofKind.Ratio, Target: >= 1 and <= TaskProgress.Whole } when Ratios.Any(it => it.Id == plan.Subject) => new Proof(plan.Kind, plan.Subject!, 0, plan.Target.Value),
+        { Kind: ProofKind.Ratio, Target: >= 1 and <= TaskProgress.Whole } when Ratios.Any(it => it.Id == plan.Subject) =>
+            new Proof(plan.Kind, plan.Subject!, Proof.NoOrigin, plan.Target.Value),
         { Kind: ProofKind.Gatherings, Target: >= 1 and <= CountMost }
             when Gatherings.Select(static it => it.Kind.ToString()).FirstOrDefault(it => it.Equals(plan.Subject, StringComparison.OrdinalIgnoreCase)) is { } kind =>
             new Proof(plan.Kind, kind, 0, plan.Target.Value),

@@ -84,7 +84,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
         (string Area, string Task, string Title, RosterNode Node, Role Role, int Days, Proof Proof)[] measures =
         [
             ("组织建设", "把党员组织起来", "在册率提高到 25%", _root, Role.Organisation, 120, new(ProofKind.Ratio, "registered", 198, 250)),
-            ("组织建设", "把党员组织起来", "各支部班子配齐", _headquarters, Role.Secretary, 30, new(ProofKind.Ratio, AssessmentFigures.PostsFilled.Id, 0, 1_000)),
+            ("组织建设", "把党员组织起来", "各支部班子配齐", _headquarters, Role.Secretary, 30, new(ProofKind.Ratio, AssessmentFigures.PostsFilled.Id, Proof.NoOrigin, 1_000)),
             ("组织建设", "严格组织生活", "书记带头讲党课", branch, Role.Secretary, 45, new(ProofKind.Gatherings, "Lesson", 0, 3)),
             ("服务发展", "服务一线职工", "建成骑手驿站", _headquarters, Role.Secretary, 20, account),
             ("服务发展", "服务一线职工", "开通夜班通勤车", branch, Role.Deputy, 60, account),
@@ -107,7 +107,7 @@ internal sealed class DemoAssessments(RosterPlan plan, RosterNode branch, DateTi
         var (secretary, january) = (_secretaries[branch.Id], Calendar.At(new DateOnly(Today.Year, 1, 1), default));
         var term = new FileTerm(secretary, "", branch.Id, branch.Name, branch.Path, IsBranch: true, Role.Secretary, january, null);
         _changes.Must(Goals.Proposed("go-demo-0", term, Today.Year, "每季度讲一次党课", new(ProofKind.Gatherings, "Lesson", 0, 4), secretary, january))
-            .Must(Goals.Proposed("go-demo-1", term, Today.Year, "到会率达到八成", new(ProofKind.Ratio, DutyQueries.Attendance.Id, 0, 800), secretary, january))
+            .Must(Goals.Proposed("go-demo-1", term, Today.Year, "到会率达到八成", new(ProofKind.Ratio, DutyQueries.Attendance.Id, Proof.NoOrigin, 800), secretary, january))
             .Must($"update goal set version = 1, agreed_by = {_secretaries[_headquarters.Id]} where member = {secretary}");
     }
 }

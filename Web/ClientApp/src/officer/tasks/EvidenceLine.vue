@@ -19,6 +19,10 @@ const what = computed(() =>
       )
     : t(`tasks.proof.${proof.value.kind}`),
 )
+const way = computed(() => {
+  const { from, target } = proof.value
+  return t(from === undefined ? 'tasks.aim' : 'tasks.towards', { from: percent(from), to: percent(target) })
+})
 const facts = computed(() =>
   proof.value.kind === 'visits' ? '/org/visits' : `/org/ledger?node=${props.node}&year=${counted.value}`,
 )
@@ -32,7 +36,7 @@ const facts = computed(() =>
     :as-of="asOf"
     :to="factsOf(proof.subject, node, counted)"
   >
-    · {{ t('tasks.towards', { from: percent(proof.origin), to: percent(proof.target) }) }}
+    · {{ way }}
   </Figure>
   <p v-else-if="proof.kind === 'account'" class="small quiet">{{ t('tasks.proven', { what }) }}</p>
   <p v-else class="small quiet">

@@ -26,6 +26,7 @@ const words: typeof zh = {
   earlier: 'earlier: {days}',
   account: 'What was done, and where it can be seen',
   proven: 'Proof: {what}',
+  aim: 'target {to}',
   towards: 'from {from} towards {to}',
   import: 'Import XLSX',
   importLine: 'One measure a line. Those that the book has already are left out.',

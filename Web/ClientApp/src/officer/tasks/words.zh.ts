@@ -24,6 +24,7 @@ export default {
   earlier: '原期限 {days}',
   account: '做了什么，在哪里可以看到',
   proven: '凭据：{what}',
+  aim: '目标 {to}',
   towards: '从 {from} 到目标 {to}',
   import: '导入 XLSX',
   importLine: '一行一项举措。任务书里已有的不会重复导入。',
