@@ -143,6 +143,26 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
     }
 
     [Fact]
+    public async Task A_joint_gathering_is_judged_by_each_branchs_own_14_registered_and_48_others()
+    {
+        var year = await YearScene.Found(hub, Before, registered: 14, others: 48);
+        RosterNode[] branches = [year.Branch, YearScene.Node(year.Root), YearScene.Node(year.Root)];
+        var (enough, few) = (await year.Add(branches[1], 14, 48), await year.Add(branches[2], 14, 48));
+        Actor[] came = [.. year.Members[..7], .. enough[8..39], .. few[8..38]];
+
+        var id = await year.Hold("2026-02-13 16:00", JointActivity, [year.Above], sign: false, node: year.Root, by: year.Above, agenda: ["党课"]);
+        await hub.Database.Execute($"""
+            insert into attendance_mark (gathering, member, inside, at) select {id}, id, 1, {hub.Clock.Now()} from member where id in {came.Select(static it => it.Member).ToArray()}
+            """);
+        Assert.Null(await year.Sign(id, by: year.Above));
+
+        foreach (var (branch, state) in branches.Zip([Done, Done, Open]))
+        {
+            Assert.Equal((state, state), (await year.State(DutyIds.ThemeDay, "2026-02", branch), await year.State(DutyIds.Lesson, "2026-Q1", branch)));
+        }
+    }
+
+    [Fact]
     public async Task The_bulletin_and_the_debrief_count_a_lesson_of_the_level_above_and_one_within_a_theme_day_as_the_duties_do()
     {
         var year = await YearScene.Found(hub, Before);

@@ -106,6 +106,7 @@ public abstract partial class ContactSuite
         Assert.Empty(await DeskAsync<SelectionQueries>(Committee));
 
         var (forgotten, after) = (await IdAsync(other), (await Seen.Own(other))!.DeletedAt!.Value);
+        Assert.Equal((await hub.Database.First<DateTimeOffset>($"select ended_at from selection where id = {_selection}")).AddMonths(12), after);
         await Get<RetentionJob>().Delete(DataKind.Applications, after.AddDays(-2));
         Assert.NotNull(await Seen.Own(other));
         await Get<RetentionJob>().Delete(DataKind.Applications, after.AddDays(2));
@@ -139,6 +140,37 @@ public abstract partial class ContactSuite
         Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "感谢参加", id, SelectionResult.Candidacy)));
         Assert.Equal(["丁"], await hub.Database.Query<string>(SelectionQueries.Standing(_branch.Id)));
         Assert.Equal([ContactNews.SelectionAnswered], await NewsAsync(member));
+    }
+
+    [Fact]
+    public async Task A_chosen_member_is_appointed_as_the_selection_ends_if_the_post_is_free()
+    {
+        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
+        await OpenAsync();
+        var member = await PersonAsync(_branch, "丁");
+        Assert.Null(await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "想来")));
+        var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
+        GiveScore Good() => new(Request, id, 80);
+        Assert.Null(await Selections.Mark(Committee, _selection, Good()) ?? await Selections.Examine(_first, _selection, Good()) ?? await Selections.Examine(_second, _selection, Good()));
+        Assert.Null(await Selections.Choose(new ChooseCandidate(Request, _link, id, true)) ?? await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
+        hub.Clock.Advance(TimeSpan.FromDays(11));
+
+        Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "感谢参加", id, SelectionResult.Appointment, 3)));
+        var post = Assert.Single(await Get<OfficeService>().Running(_branch.Id, hub.Clock.GetUtcNow()));
+        Assert.Equal((member.Member, Role.Secretary), (post.Member, post.Role));
+        Assert.Empty(await DeskAsync<SelectionQueries>(Committee));
+    }
+
+    [Fact]
+    public async Task The_candidates_of_a_selection_that_nobody_ends_are_deleted_12_months_after_it_closed()
+    {
+        await OpenAsync();
+        var link = await PassAsync("甲");
+        var closed = await hub.Database.First<DateTimeOffset>($"select closes_at from selection where id = {_selection}");
+        await Get<RetentionJob>().Delete(DataKind.Applications, closed.AddMonths(12).AddDays(-2));
+        Assert.NotNull(await Seen.Own(link));
+        await Get<RetentionJob>().Delete(DataKind.Applications, closed.AddMonths(12).AddDays(2));
+        Assert.Equal(0, await hub.Database.First<long>($"select count(*) from selection_application where selection = {_selection}"));
     }
 
     [Fact]
