@@ -7,7 +7,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
-const LIMIT = 132 * 1024
+const LIMIT = 130 * 1024
 /** Smaller files do not gain. */
 const COMPRESS_FROM = 200
 const ROOT = fileURLToPath(new URL('../../wwwroot/', import.meta.url))
