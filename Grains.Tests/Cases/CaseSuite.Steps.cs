@@ -158,7 +158,7 @@ public abstract partial class CaseSuite
         var id = await FileAsync(Filing() with { Parties = [new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCaller.SecretOf(code) }] }, _secretary);
         await AnswerAsync(_secretary, id);
 
-        var (found, by) = (await _cases.ByCode(code))!.Value;
+        var (found, by) = (await _cases.ByCode(code))!;
 
         Assert.Null(await _cases.Take(by, found, new TakeCaseStep(NewId, CaseStep.Solved, null, null, null, null)));
         Assert.Equal("陈先生", (await ViewAsync(id, _secretary)).Entries[^1].Author);

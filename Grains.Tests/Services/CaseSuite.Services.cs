@@ -143,7 +143,7 @@ public abstract partial class CaseSuite
 
         var id = IdOf(await Get<ServiceRequests>().File(_above, asked));
         Assert.Equal(id, IdOf(await Get<ServiceRequests>().File(_above, asked with { RequestId = NewId })));
-        var (found, by) = (await Get<CaseService>().ByCode(code))!.Value;
+        var (found, by) = (await Get<CaseService>().ByCode(code))!;
         Assert.Equal((id, PartyRole.Owner), (found, (await Get<CaseService>().Open(by, id))!.Me!.Role));
         Assert.True((await Get<CaseService>().Open(CaseCaller.Of(_above), id))!.AtDesk);
     }

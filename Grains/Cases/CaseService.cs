@@ -26,6 +26,9 @@ public sealed record CaseReadership(string NodeName, CaseReader[] Officers, Date
 
 public sealed record CaseReader(string Name, Role Role);
 
+/// <summary>The case that a code opens, and who comes by it.</summary>
+public sealed record CodeHolder(string Id, CaseCaller By);
+
 /// <summary>The engine's commands: see <see cref="ICaseKind"/> for how a feature builds on them.</summary>
 public sealed class CaseService(CommandRunner commands, HubDatabase database, CaseStore store, TimeProvider clock) : IFeature
 {
@@ -33,10 +36,10 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     public async Task<CaseFile?> Open(CaseCaller by, string id, CancellationToken cancellation = default) =>
         (await store.Read(by, [id], clock.Now(), threads: true, cancellation)).SingleOrDefault();
 
-    /// <summary>The case that a code opens, and who comes by it; null: none.</summary>
-    public async Task<(string Id, CaseCaller By)?> ByCode(string code, CancellationToken cancellation = default) =>
+    /// <summary>Null: the code opens none.</summary>
+    public async Task<CodeHolder?> ByCode(string code, CancellationToken cancellation = default) =>
         await database.First<(string File, string Side)?>($"select file, side from case_party where secret = {CaseCaller.SecretOf(code)}", cancellation) is var (id, side)
-            ? (id, CaseCaller.For(side)) : null;
+            ? new CodeHolder(id, CaseCaller.For(side)) : null;
 
     /// <summary>Null: nobody could handle it.</summary>
     public async Task<CaseReadership?> Preview(Actor by, NewCase filing, CancellationToken cancellation = default) =>

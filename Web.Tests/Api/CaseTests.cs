@@ -2,8 +2,12 @@ using System.Net;
 using Grains.Cases;
 using Grains.Commands;
 using Grains.Time;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Web.Api;
 using Web.Cases;
+using Web.Declarations;
+using Web.Hosting;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
@@ -50,5 +54,26 @@ public sealed class CaseTests(HubServer hub)
 
         var entries = (await visitor.PostAsync("/api/case-code", """{"code":"7KQ2M0TX9ZDA4RVB1234"}""")).Expect(HttpStatusCode.OK).Json.GetProperty("entries");
         Assert.Equal(("陈先生", "三层"), (entries[1].GetProperty("author").GetString(), entries[1].GetProperty("text").GetString()));
+    }
+
+    [Fact]
+    public async Task A_page_that_is_open_by_a_code_may_ask_on_while_guessing_is_held_to_30_a_minute()
+    {
+        var party = new CaseParty(CaseParty.Filer, PartyRole.Owner, "陈先生") { Secret = CaseCodes.SecretOf("7KQ2M-0TX9Z-DA4RV-B5678") };
+        var filing = new NewCase(CaseKind.Appeal, Tenant.Elsewhere, Limit.WorkingDays(3), "装修", "", party);
+        Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(await hub.Services.GetRequiredService<CaseService>().File(CaseCaller.Hub, filing, hub.Clock.Now())));
+        using var throttle = new DeclarationThrottle(new WebSettings());
+        using var tries = new CodeTries(throttle);
+        var (context, cases) = (new DefaultHttpContext(), hub.Services.GetRequiredService<CaseService>());
+        Task<(CodeHolder? Found, Refused? Wait)> TryAsync(string end) => tries.Open(context, $"7KQ2M-0TX9Z-DA4RV-B{end}", code => cases.ByCode(code));
+
+        Assert.NotNull((await TryAsync("5678")).Found);
+        for (var guess = 1; guess < 30; guess++)
+        {
+            Assert.Equal((null, null), await TryAsync($"{guess:0000}"));
+        }
+
+        Assert.NotNull((await TryAsync("0001")).Wait);
+        Assert.NotNull((await TryAsync("5678")).Found);
     }
 }

@@ -2,22 +2,26 @@ using Grains.Agencies;
 using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Web.Api;
-using Web.Declarations;
-using Web.Security;
+using Web.Cases;
 
 namespace Web.Agencies;
 
 /// <summary>Lets an agency's contact in by a personal link. Its code travels in the body, and tries count with those of other codes.</summary>
-public sealed class AgencyDoor(AgencyLinks links, DeclarationThrottle throttle) : IFeature
+public sealed class AgencyDoor(AgencyLinks links, CodeTries tries) : IFeature
 {
     public async Task<Answer<T>> Read<T>(HttpContext context, string? typed, Func<LinkedContact, Task<T?>> read)
-        where T : class => Wait(context) is { } refused ? refused : await Find(context, typed) is { } contact ? Answers.Found(await read(contact)) : Rulebook.NotFound;
+        where T : class => await Open(context, typed) switch
+        {
+            (_, { } wait) => wait,
+            ({ } contact, _) => Answers.Found(await read(contact)),
+            _ => Rulebook.NotFound,
+        };
 
-    public async Task<Answer> Act(HttpContext context, string? typed, Func<LinkedContact, Task<Refusal?>> act) =>
-        Wait(context) is { } refused ? refused : Answers.Done(await Find(context, typed) is { } contact ? await act(contact) : Rulebook.NotFound);
+    public async Task<Answer> Act(HttpContext context, string? typed, Func<LinkedContact, Task<Refusal?>> act) => await Open(context, typed) switch
+    {
+        (_, { } wait) => wait,
+        var (contact, _) => Answers.Done(contact is null ? Rulebook.NotFound : await act(contact)),
+    };
 
-    private Refused? Wait(HttpContext context) => throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait) : null;
-
-    private async Task<LinkedContact?> Find(HttpContext context, string? typed) =>
-        Receipt.TryRead(typed, out var code) ? await links.Find(code, context.RequestAborted) : null;
+    private Task<(LinkedContact? Found, Refused? Wait)> Open(HttpContext context, string? typed) => tries.Open(context, typed, code => links.Find(code, context.RequestAborted));
 }

@@ -9,6 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useRead } from '@/shared/live/useRead'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import { usePolledByCode } from '@/shared/pages/usePolled'
 import AnswerText from './AnswerText.vue'
 import { readCase, takeStep, type Door } from './api'
 import CaseTags from './CaseTags.vue'
@@ -23,7 +24,8 @@ import { useCaseWords } from './useCaseWords'
 const props = defineProps<{ door: Door; heading: 'h1' | 'h2' }>()
 const { t } = useFormat()
 const { standing, lastDay } = useCaseWords()
-const { data: view, refusal, load } = useLoaded(() => withKinds(readCase(props.door)))
+const useCase = props.door.id ? useLoaded : usePolledByCode
+const { data: view, refusal, load } = useCase(() => withKinds(readCase(props.door)))
 const part = computed(() => view.value && kindOf(view.value.summary.kind)?.part)
 const earlier = computed(() => view.value?.answers.slice(0, -1).reverse() ?? [])
 

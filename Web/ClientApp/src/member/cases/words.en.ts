@@ -140,7 +140,6 @@ const words: typeof zh = {
     lead: 'Enter the code of 20 characters that the counter or the mediator gave you. You need no account.',
     label: 'Code',
     open: 'Open',
-    refresh: 'Refresh',
   },
   desk: {
     title: 'Cases',

@@ -129,7 +129,6 @@ export default {
     lead: '输入窗口或调解员给你的 20 位查询码，不用登录。',
     label: '查询码',
     open: '查看',
-    refresh: '刷新',
   },
   desk: {
     title: '诉求办理',

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import ActButton from '@/member/selections/ActButton.vue'
-import { usePolled } from '@/officer/hall/usePolled'
+import { usePolled } from '@/shared/pages/usePolled'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import Loading from '@/shared/components/Loading.vue'

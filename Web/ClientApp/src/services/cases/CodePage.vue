@@ -8,7 +8,6 @@ import { useSubmit } from '@/shared/components/useSubmit'
 /** For people without an account. The code stays in this page: it is in no address and no storage. */
 const typed = ref('')
 const code = ref<string>()
-const shown = ref<InstanceType<typeof Case>>()
 const { busy, refusal, submit } = useSubmit(async () => {
   await readCase({ code: typed.value })
   code.value = typed.value
@@ -17,10 +16,7 @@ const { busy, refusal, submit } = useSubmit(async () => {
 
 <template>
   <div v-if="code" class="page narrow stack">
-    <Case ref="shown" :door="{ code }" heading="h1" />
-    <button type="button" class="button" data-testid="case-refresh" @click="shown?.load()">
-      {{ $t('cases.code.refresh') }}
-    </button>
+    <Case :door="{ code }" heading="h1" />
   </div>
   <form v-else class="page narrow stack" @submit.prevent="submit">
     <h1>{{ $t('cases.code.title') }}</h1>

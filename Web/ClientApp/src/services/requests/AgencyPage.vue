@@ -1,23 +1,18 @@
 <script setup lang="ts">
-import { computed, onUnmounted, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { isLasting } from '@/shared/api/refusal'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { usePolledByCode } from '@/shared/pages/usePolled'
 import AgencyPart from './AgencyPart.vue'
 
 /** What a personal link opens. Its code stands behind the `#`, which a browser sends to nobody. */
 const route = useRoute()
 const code = computed(() => route.hash.slice(1))
-const { data, refusal, load } = useLoaded(() => post('/api/agency-link/parts', { code: code.value }))
+const { data, refusal, load } = usePolledByCode(() => post('/api/agency-link/parts', { code: code.value }))
 watch(code, (next) => next && load())
-
-// Without an account there is no live connection.
-const AGAIN_MS = 30_000
-const timer = setInterval(() => document.hidden || load(), AGAIN_MS)
-onUnmounted(() => clearInterval(timer))
 </script>
 
 <template>

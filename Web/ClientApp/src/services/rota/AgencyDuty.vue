@@ -1,19 +1,15 @@
 <script setup lang="ts">
-import { onUnmounted } from 'vue'
 import { useRoute } from 'vue-router'
 import Pending from '@/member/training/Pending.vue'
 import { post } from '@/shared/api/http'
-import { useLoaded } from '@/shared/pages/useLoaded'
+import { usePolledByCode } from '@/shared/pages/usePolled'
 import Board from './Board.vue'
 import { byLink } from './door'
 
-/** An agency's own days, by its contact's link. Without a live connection it asks again, within the tries that an address has. */
-const AGAIN_MS = 10_000
+/** An agency's own days, by its contact's link. */
 const { hash } = useRoute()
 const door = byLink(hash.slice(1))
-const { data, refusal, load } = useLoaded(() => post('/api/agency-duty/read', { code: hash.slice(1) }))
-const timer = setInterval(() => document.hidden || load(), AGAIN_MS)
-onUnmounted(() => clearInterval(timer))
+const { data, refusal, load } = usePolledByCode(() => post('/api/agency-duty/read', { code: hash.slice(1) }))
 </script>
 
 <template>
