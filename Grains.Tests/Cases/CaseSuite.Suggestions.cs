@@ -1,6 +1,9 @@
+using Dapper;
 using Grains.Cases;
 using Grains.Rules;
 using Grains.Suggestions;
+using Grains.Tests.Storage;
+using Storage.Migrations;
 
 namespace Grains.Tests.Cases;
 
@@ -24,6 +27,30 @@ public abstract partial class CaseSuite
         Assert.True(await SeesAsync(_above, id));
         await AnswerAsync(_deputy, id, "done");
         Assert.Empty((await _desk.List(_deputy, false, null)).Items);
+    }
+
+    [Fact]
+    public async Task Suggestions_from_before_the_engine_keep_their_owners_followers_and_answers()
+    {
+        var (open, done, follower) = (Scene.Id("s-"), Scene.Id("s-"), (await PeopleAsync(("陈一", _branch, null)))[0]);
+        await hub.Database.Execute($"""
+            insert into suggestion (id, chat, seq, member, text, at, owner, node, state, due_at, answer, answered_at) values
+                ({open}, {open}, 1, {_member.Member}, '食堂晚点关门', {Now}, {_deputy.Member}, {_branch.Id}, 'Open', {EndOf(10, 27)}, '', null),
+                ({done}, {done}, 1, {_member.Member}, '换一盏灯', {Now}, {_deputy.Member}, {_branch.Id}, 'Done', {EndOf(10, 27)}, '已换好', {Now})
+            """);
+        await hub.Database.Execute($"insert into suggestion_follower (member, suggestion, at) values ({follower.Member}, {done}, {Now})");
+
+        foreach (var copy in Migration.All.Single(static it => it.Name == "0092_talk").Shared.Split(";\n").Where(static it => it.TrimStart().StartsWith("insert", StringComparison.Ordinal)))
+        {
+            using var lease = await hub.Database.WriteAsync(default);
+            await lease.Connection.ExecuteAsync(copy);
+        }
+
+        var answered = (await _cases.Open(CaseCaller.Of(_member), $"cs-{done[2..]}"))!;
+        Assert.Equal(("已换好", PartyRole.Follower), (answered.Answers.Single().Decision, answered.Party(follower.Member)!.Role));
+        Assert.True((await _desk.List(_deputy, false, null)).Items is [{ IsMine: true, Subject: "食堂晚点关门" }]);
+        await TakeAsync(_deputy, $"cs-{open[2..]}", CaseStep.Accept);
+        await AnswerAsync(_deputy, $"cs-{open[2..]}", "done");
     }
 
     [Fact]
