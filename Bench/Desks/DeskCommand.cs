@@ -73,8 +73,11 @@ internal static class DeskCommand
         var issue = watch.Elapsed.TotalSeconds;
         var (above, below) = (await ReadAsync(root), await ReadAsync(city));
 
-        await UntilAsync($"select 1 - count(*) from district_run where seq >= 0");
-        await UntilAsync($"select count(*) from district d where not exists (select 1 from district_tally t where t.name = 'pockets' and t.path = d.path)");
+        Sql uncounted = $"""
+            select (select count(*) from district_run where seq < 0)
+                + (select count(*) from district d where not exists (select 1 from district_tally t where t.name = 'pockets' and t.path = d.path))
+            """;
+        await UntilAsync(uncounted);
         var (figures, coverage, assessment) = (
             await LookAsync($"/api/nodes/{root.Node}/figures?period={month}"), await LookAsync($"/api/coverage?node={root.Node}"), await LookAsync($"/api/nodes/{root.Node}/assessment"));
 

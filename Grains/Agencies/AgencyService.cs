@@ -103,8 +103,9 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
 
     /// <summary>Agencies go to the level above with the cases that wait for them. What the organisation offered itself ends with it.</summary>
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => HandOver(
-        changes.May($"update agency set removed_at = {change.At} where node = {node} and kind = {AgencyKind.Unit} and removed_at is null"), node,
-        $"(select coalesce(parent, id) from node where id = {node})");
+        changes.May($"update agency set removed_at = {change.At} where node = {node} and kind = {AgencyKind.Unit} and removed_at is null"), node, Above(node));
+
+    private static Sql Above(string node) => $"(select coalesce(parent, id) from node where id = {node})";
 
     private static void HandOver(Changes changes, string node, Sql heir) => changes
         .May($"update agency set position = position + (select coalesce(max(o.position), 0) from agency o where o.node = {heir}) where node = {node}")

@@ -39,11 +39,11 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// than the member. Null where there is none.
     /// </summary>
     public Task<Desk?> Desk(string member, DateTimeOffset now, CancellationToken cancellation = default) =>
-        DeskFrom($"select node from member where id = {member}", member, now, cancellation);
+        DeskFrom(HomeOf(member), member, now, cancellation);
 
     /// <summary>Whom the member can also ask where this one has had no reply in time.</summary>
     public Task<Desk?> DeskAbove(Consultation it, DateTimeOffset now, CancellationToken cancellation = default) =>
-        DeskFrom($"select parent from node where id = {it.Node}", it.Member, now, cancellation);
+        DeskFrom(ParentOf(it.Node), it.Member, now, cancellation);
 
     /// <summary>The question to the committee above that has come of this one.</summary>
     public Task<string?> AskedAbove(Consultation it) => database.First<string>($"select id from consultation where member = {it.Member} and below = {it.Id} and head > 0");
@@ -54,6 +54,10 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
             select count(*) from consultation join node n on n.id = consultation.node
             where waiting_since is not null and waiting_since <= {now - options.Value.FirstReplyLimit} and n.path > {path} and n.path < {Paths.End(path)} and {IsUnderDesk()}
             """, cancellation))).Sum();
+
+    private static Sql HomeOf(string member) => $"select node from member where id = {member}";
+
+    private static Sql ParentOf(string node) => $"select parent from node where id = {node}";
 
     private Task<Desk?> DeskFrom(Sql start, string member, DateTimeOffset now, CancellationToken cancellation) => database.First<Desk>($"""
         with recursive line (id) as ({start} union all select n.parent from line join node n on n.id = line.id)
