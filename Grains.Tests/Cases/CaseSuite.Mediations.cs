@@ -21,6 +21,7 @@ public abstract partial class CaseSuite
         Assert.Null(await _cases.Take(Employer, id, new TakeCaseStep(NewId, CaseStep.Write, "最多给五千", MediationKind.Second, null, null)));
         Assert.Equal(Rulebook.CaseReaders, await TryAsync(_member, id, CaseStep.Write, "冒充", MediationKind.Second));
         Assert.Equal(Rulebook.MediationNames, await TryAsync(_above, id, CaseStep.Write, "王小明同意面谈"));
+        Assert.Equal(Rulebook.MediationNames, await TryAsync(_above, id, CaseStep.Write, "王　小明同意面谈"));
         Assert.Equal(Rulebook.MediationNames, await StepAsync(_above, id, MediationStep.Propose, "付给王小明四千"));
 
         var read = CaseView.Of((await _cases.Open(Employer, id))!);

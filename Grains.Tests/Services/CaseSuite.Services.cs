@@ -44,6 +44,7 @@ public abstract partial class CaseSuite
         Assert.Null(await StepAsync(_above, id, CaseStep.Write, "晚上七点", bodies[0].Agency));
         Assert.Null(await StepAsync(_member, id, CaseStep.Write, "谢谢", Readers.All));
         Assert.Equal(Rulebook.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王小明", bodies[0].Agency));
+        Assert.Equal(Rulebook.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王 小明", bodies[0].Agency));
         Assert.Equal(Rulebook.PartNamed, await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸")));
 
         var part = Assert.Single((await Get<AgencyParts>().Of(bodies[0])).Parts);

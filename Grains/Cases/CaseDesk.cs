@@ -1,5 +1,6 @@
 using Grains.Desks;
 using Grains.Rules;
+using Grains.Text;
 using Grains.Time;
 using Storage;
 using Storage.Queries;
@@ -16,7 +17,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
 {
     /// <summary>Whether the person takes part in the case <c>c</c> or is named in it.</summary>
     public static Sql Involves(Actor actor) => $"""
-        (c.id in (select p.file from case_party p where p.member = {actor.Member}) or replace(c.naming, {actor.Name}, '') <> c.naming)
+        (c.id in (select p.file from case_party p where p.member = {actor.Member}) or replace(c.naming, {Folded.Of(actor.Name)}, '') <> c.naming)
         """;
 
     /// <summary>The cases that the member takes part in: open ones first, then the newest.</summary>

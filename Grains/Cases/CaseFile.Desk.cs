@@ -1,4 +1,5 @@
 using Grains.Rules;
+using Grains.Text;
 
 namespace Grains.Cases;
 
@@ -39,6 +40,9 @@ public sealed partial class CaseFile
         return null;
     }
 
+    /// <summary>Whether what was filed has this name in it, however it was spaced or written.</summary>
+    public bool Names(string name) => Folded.Of(name) is { Length: > 0 } folded && Row.Naming.Contains(folded, StringComparison.Ordinal);
+
     /// <summary>Lays a new case on the nearest desk at which somebody is uninvolved. False: there is none.</summary>
     /// <param name="officer">Who is to have it, if they are at that desk.</param>
     internal bool Seat(string? officer) => Terms.Roles is [] || SeatAt(_lines.From(Row.Node), officer);
@@ -61,7 +65,7 @@ public sealed partial class CaseFile
     private IEnumerable<CaseOfficer> DeskAt(string node) => _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && !IsInvolved(it));
 
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
-    private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Row.Naming.Contains(officer.Name, StringComparison.Ordinal);
+    private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer.Name);
 
     private bool IsAbove(string member) => OfficersAbove.Any(it => it.Member == member);
 

@@ -1,4 +1,5 @@
 using Grains.Organisation.Tree;
+using Grains.Text;
 using Grains.Time;
 using Storage;
 
@@ -57,8 +58,9 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     internal async Task<CaseFile?> Draft(CaseCaller by, NewCase filing, DateTimeOffset now, CancellationToken cancellation)
     {
         var filer = filing.Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == by.Actor?.Member)?.Member ?? "";
+        var naming = $"{Folded.Of(filing.Subject)} {Folded.Of(filing.Text)} {Folded.Of(filing.Names)}";
         var row = new CaseRow(
-            Ids.New(CaseRow.Prefix), filing.Kind, filing.Subject, filer, $"{filing.Subject}\n{filing.Text}\n{filing.Names}", filing.Node, Above: null, Officer: null, TakenAt: null,
+            Ids.New(CaseRow.Prefix), filing.Kind, filing.Subject, filer, naming, filing.Node, Above: null, Officer: null, TakenAt: null,
             CaseState.Filed, Ending: null, now, filing.Limit.Count, filing.Limit.Unit, AcceptBy: null, DueAt: now, LateAt: null, AskedAt: null, PausedDays: 0, AnsweredAt: null,
             ClosesAt: null, ClosedAt: null, Reopened: false, Raised: false, Version: 0);
         var file = new CaseFile(new StoredCase(row, [], [], []), await CaseLines.Read(database, [filing.Node], now, cancellation), this[filing.Kind].Terms, days, by, now);

@@ -1,5 +1,6 @@
 using Grains.Cases;
 using Grains.Rules;
+using Grains.Text;
 
 namespace Grains.Mediations;
 
@@ -34,5 +35,5 @@ public sealed class MediationKind : IFeature, ICaseKind
 
     /// <summary>Whether a text names a worker who has not consented. The employer's own texts are never asked, or a refusal would confirm a guess.</summary>
     internal static bool Names(CaseFile file, string text) =>
-        file.Me?.Side != Second && file.Party(First) is { IsUnnamed: true } worker && text.Contains(worker.Name, StringComparison.Ordinal);
+        file.Me?.Side != Second && file.Party(First) is { IsUnnamed: true } worker && Folded.Names(text, worker.Name);
 }

@@ -41,7 +41,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
             Officer = by.Member,
         };
         return CaseFile.Clean(asked.Text) is null ? Rulebook.CaseText
-            : isUnnamed && PlainText.Clean(asked.Subject).Contains(first, StringComparison.Ordinal) ? Rulebook.MediationNames
+            : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? Rulebook.MediationNames
             : await cases.File(CaseCaller.Of(by), filing, now, file =>
             {
                 if (file.Me is null && !file.AtDesk)

@@ -1,5 +1,6 @@
 using Grains.Cases;
 using Grains.Rules;
+using Grains.Text;
 
 namespace Grains.Services;
 
@@ -22,7 +23,7 @@ public sealed class ServiceKind : IFeature, ICaseKind
 
     /// <summary>What is written for an agency is often copied from the request, and may still have the name in it.</summary>
     internal static Refusal? AskUnnamed(CaseFile file, string text) =>
-        file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && text.Contains(filer.Name, StringComparison.Ordinal) ? Rulebook.PartNamed : null;
+        file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && Folded.Names(text, filer.Name) ? Rulebook.PartNamed : null;
 
     private static Refusal? Quote(CaseFile file)
     {

@@ -31,6 +31,9 @@ public static class Folded
         return folded.ToString();
     }
 
+    /// <summary>Whether a name stands in a text, also padded with spaces or in traditional characters.</summary>
+    public static bool Names(string text, string name) => Of(name) is { Length: > 0 } folded && Of(text).Contains(folded, StringComparison.Ordinal);
+
     /// <summary>All of it, with its signs, and a space for each gap; and which letter of the text each one comes from.</summary>
     public static (string Text, List<int> From) Whole(string text)
     {
