@@ -1,7 +1,9 @@
 using Grains.Appeals;
 using Grains.Cards;
 using Grains.Cases;
+using Grains.Commands;
 using Grains.Corrections;
+using Grains.Desks;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tests.Storage;
@@ -55,6 +57,39 @@ public abstract partial class CaseSuite
 
         Assert.Equal(["赵书记"], (await ViewAsync(id)).Officers.Select(static it => it.Name));
         Assert.Equal(Rulebook.CaseNoDesk, (await Appeals.File(_member, Typed(DecisionKind.Other, _root, "吴副书记"))).Refusal);
+    }
+
+    [Theory]
+    [InlineData("钱 纪检")]
+    [InlineData("钱　纪　检")]
+    [InlineData("錢紀檢")]
+    public async Task A_name_bars_its_bearer_however_it_is_spaced_or_written(string typed)
+    {
+        var id = await AppealAsync(DecisionKind.Other, names: typed);
+
+        Assert.False(await SeesAsync(_inspector, id));
+        Assert.Empty(await AuditAsync(_inspector, _committee));
+    }
+
+    [Fact]
+    public async Task A_dispute_is_taken_up_above_whoever_refused_it_and_they_learn_nothing_of_it()
+    {
+        var corrections = Get<CorrectionService>();
+        Task<Outcome> DisputeAsync() => corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson"));
+        Task<Outcome> RefuseAsync(Actor by, string id) => corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
+        var colleague = (await PeopleAsync(("郑副书记", _committee, Role.Deputy)))[0];
+        IdOf(await RefuseAsync(_above, IdOf(await DisputeAsync())));
+        var before = (await AuditAsync(_above, _committee, "correction")).Count;
+
+        var again = IdOf(await DisputeAsync());
+
+        var line = (await corrections.Below(_root.Path, open: true, default)).Single();
+        Assert.Equal([_top], new[] { _secretary, _above, colleague, _top }.Where(it => CorrectionService.Shows(it, line)));
+        Assert.Equal(Rulebook.CorrectionAbove, (await RefuseAsync(colleague, again)).Refusal);
+        Assert.Contains(await ((IDesk)corrections).Waits(_top, Now, default), it => it.Id == again);
+        IdOf(await RefuseAsync(_top, again));
+        Assert.Equal((before, before), ((await AuditAsync(colleague, _committee, "correction")).Count, (await AuditAsync(_above, _root, "correction")).Count));
+        Assert.Equal(before + 2, (await AuditAsync(_top, _root, "correction")).Count);
     }
 
     [Fact]

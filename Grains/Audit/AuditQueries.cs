@@ -23,7 +23,7 @@ public sealed record AuditName(string Id, string Name);
 /// <summary>
 /// Reads the audit for officers above and for those whom it concerns. What members ask their branch in confidence
 /// (<c>consultation.*</c>) and whom they hide from (<c>privacy.*</c>) is not for offices above: it is left out. So are
-/// the lines of a case that involves the reader. Throws where the database is away.
+/// the lines of a case that involves the reader, and of a dispute that was taken up against them. Throws where the database is away.
 /// </summary>
 public sealed class AuditQueries(HubDatabase database) : IFeature
 {
@@ -58,6 +58,8 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
             and not (a.action >= 'privacy.' and a.action < 'privacy/')
             and not (a.action >= 'case.' and a.action < 'case/' and exists (
                 select 1 from case_file c where c.id = {CaseOfLine} and {CaseDesk.Involves(reader)}))
+            and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
+                select 1 from correction c where c.id = substr(a.detail, 1, 34) and replace(c.barred, {reader.Member}, '') <> c.barred))
         order by a.id desc limit {Page}
         """, cancellation);
 

@@ -5,7 +5,7 @@ create table case_file (
     subject ctext not null,
     -- Empty where it was filed for somebody else.
     filer ctext not null,
-    -- What was written at filing. Nobody whose name stands in it handles the case.
+    -- What was written at filing, folded as for searching. Nobody whose name stands in it handles the case.
     naming ctext not null,
     -- The body that handles it, and the one that may also act since it was late.
     node ctext not null,
@@ -141,3 +141,6 @@ create table annulled_vote (
     vote ctext not null,
     primary key (subject, gathering, vote)
 );
+
+-- Of a dispute that was taken up: the organisation whose officer had decided it. Only a level above that decides again.
+alter table correction add column decided_in ctext;

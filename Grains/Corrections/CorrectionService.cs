@@ -75,12 +75,14 @@ public sealed record DecideCorrection(string? RequestId, [property: JsonRequired
 /// <param name="DecidedBy">The officer's name.</param>
 /// <param name="About">The month and the figure; empty for other fields.</param>
 /// <param name="Level">1: the member has taken it one level up.</param>
+/// <param name="DecidedIn">Path of the organisation whose officer decided before it was taken up.</param>
 /// <param name="Member">Whose it is, by name, and their <paramref name="Organisation"/> today: at the desk only.</param>
 [method: ExplicitConstructor]
 public sealed record Correction(
     string Id, CorrectionField Field, string About, int Level, string Was, string Wanted, string Reason, long FiledAt, long DueAt, CorrectionState State,
     string? Answer, string? DecidedBy, long? DecidedAt, string? Member, string? Organisation, [property: JsonIgnore] string MemberId,
-    [property: JsonIgnore] string Node, [property: JsonIgnore] NodeKind Kind, [property: JsonIgnore] string Path, [property: JsonIgnore] string Barred)
+    [property: JsonIgnore] string Node, [property: JsonIgnore] NodeKind Kind, [property: JsonIgnore] string Path, [property: JsonIgnore] string? DecidedIn,
+    [property: JsonIgnore] string Barred)
 {
     /// <summary>At the desk: it ought to have been decided by now.</summary>
     public bool? Overdue { get; init; }
@@ -110,7 +112,6 @@ public sealed class CorrectionService(
     private const int FigureDays = 5;
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
-
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<Outcome> File(string member, FileCorrection asked) =>
@@ -179,7 +180,7 @@ public sealed class CorrectionService(
             var due = workingDays.EndOf(now, FigureDays);
             if (before is [{ State: CorrectionState.Open, Level: 0 } late] && late.DueAt <= now.ToUnixTimeMilliseconds())
             {
-                return Change(CorrectionActions.File, late.Id, member, late.Node, $"{late.Id} {asked.Field}")
+                return Change(CorrectionActions.File, late.Id, member, late.Node, $"{late.Id} {asked.Field}", await Above(late.Node))
                     .Must($"update correction set level = 1, due_at = {due}, reminded_at = null where id = {late.Id} and state = 'Open' and level = 0");
             }
 
@@ -200,10 +201,14 @@ public sealed class CorrectionService(
 
             var id = $"k-{Guid.NewGuid():N}";
             string[] appealed = [.. before.Select(static it => it.Id)];
-            string[] barred = [.. before.Select(static it => it.Barred), .. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}"), .. enteredBy];
-            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Then(Touch(asked.Field, about)).Must($"""
-                insert into correction (id, member, field, about, level, barred, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {count}, {wanted}, {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
+            var deciders = await organisation.Actors([.. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}")], default);
+            string[] barred = [.. before.Select(static it => it.Barred), .. deciders.Keys, .. enteredBy];
+            var decidedIn = deciders.Values.SelectMany(it => DeskScope.NodesOf(it, DataRights.AskRolls)).Intersect(KeeperLine.Of(actor.Path)).MinBy(it => Array.IndexOf(KeeperLine.Of(actor.Path), it));
+            var desk = before.Count > 0 ? await Above(decidedIn ?? actor.Node) : null;
+            return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}", desk).Then(Touch(asked.Field, about)).Must($"""
+                insert into correction (id, member, field, about, level, barred, decided_in, was, wanted, reason, filed_at, due_at, state)
+                values ({id}, {member}, {asked.Field}, {about}, {(before.Count > 0 ? 1 : 0)}, {string.Join(' ', barred.Distinct())}, {decidedIn}, {count}, {wanted},
+                    {asked.Reason?.Trim() ?? ""}, {now}, {due}, 'Open')
                 """);
         });
 
@@ -236,7 +241,7 @@ public sealed class CorrectionService(
         commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
             await Find(id) is not { } found || found.MemberId != member ? Rulebook.NotFound
             : found.State != CorrectionState.Open ? Rulebook.CorrectionDecided
-            : Change(CorrectionActions.Withdraw, id, member, found.Node, id).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
+            : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found)).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
     public Task<Outcome> Decide(Actor by, string id, DecideCorrection asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Apply}", async now =>
@@ -279,7 +284,7 @@ public sealed class CorrectionService(
             }
 
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
-            var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}")
+            var changes = Change(CorrectionActions.Decide, id, found.MemberId, found.Node, $"{id} {found.Field} {state}", await DeskOf(found))
                 .Then(Touch(found.Field, found.About)).Must(Close(id, state, asked.Answer?.Trim() ?? "", by.Member, now));
             if (found.Field == CorrectionField.Attendance)
             {
@@ -330,7 +335,11 @@ public sealed class CorrectionService(
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
-            ?? (correction.Barred.Split(' ').Contains(by.Member) ? Rulebook.CorrectionEntered : null);
+            ?? (correction.Barred.Split(' ').Contains(by.Member) ? Rulebook.CorrectionEntered : null)
+            ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
+
+    /// <summary>A dispute that was taken up is shown only to those who may decide it.</summary>
+    public static bool Shows(Actor by, Correction correction) => correction.Level == 0 || Ask(by, correction) is null;
 
     /// <summary>An open one that the officer may decide, so that they can see what it is about; null: there is none for them.</summary>
     public async Task<Correction?> Deciding(Actor by, string id) =>
@@ -359,7 +368,7 @@ public sealed class CorrectionService(
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await Query($"""
-            where c.state = 'Open' and m.node in ({DeskScope.Near(DeskScope.NodesOf(officer, DataRights.AskRolls))})
+            where c.state = 'Open' and coalesce(d.id, m.node) in ({DeskScope.Near(DeskScope.NodesOf(officer, DataRights.AskRolls))})
             order by c.due_at, c.id limit {Paging.Most}
             """, cancellation))
             .Where(one => Ask(officer, one) is null)
@@ -372,18 +381,18 @@ public sealed class CorrectionService(
             where c.state = 'Open' and c.reminded_at is null and (c.filed_at <= {now - Patience} or c.due_at <= {now}) order by c.filed_at, c.id limit {RemindedAtOnce}
             """, cancellation);
         var keepers = await offices.Keepers([.. waiting.SelectMany(static one => KeeperLine.Of(one.Path)).Distinct()], now, cancellation);
-        await Task.WhenAll(waiting.Select(one =>
+        await Task.WhenAll(waiting.Select(async one =>
         {
             var changes = new Changes()
                 .Must($"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null")
-                .Audit(CorrectionActions.Remind, one.MemberId, $"{one.Id} {one.Field}")
+                .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
                 .TellPage(one.Node, Notice, one.Id);
-            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
+            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(one.DecidedIn ?? one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
             {
                 changes.Tell(member, Notice, one.Id);
             }
 
-            return commands.Run(changes);
+            return await commands.Run(changes);
         }));
     }
 
@@ -392,10 +401,11 @@ public sealed class CorrectionService(
     private Task<IReadOnlyList<Correction>> Query(Sql which, CancellationToken cancellation) => database.Query<Correction>(Select(which), cancellation);
 
     private static Sql Select(Sql which) => $"""
-        select c.id, c.field, c.about, c.level, c.barred, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer, who.name as decided_by, c.decided_at,
-            m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path,
+        select c.id, c.field, c.about, c.level, c.was, c.wanted, c.reason, c.filed_at, c.due_at, c.state, c.answer, who.name as decided_by, c.decided_at,
+            m.name as member, n.name as organisation, m.id as member_id, m.node, n.kind, n.path, d.path as decided_in, c.barred,
             (select g.topic from gathering g where g.id = c.about) as meeting
         from correction c join member m on m.id = c.member join node n on n.id = m.node left join member who on who.id = c.decided_by
+            left join node d on d.id = c.decided_in and d.path = substr(n.path, 1, length(d.path))
         {which}
         """;
 
@@ -420,8 +430,16 @@ public sealed class CorrectionService(
     private static Sql Close(string id, CorrectionState state, string answer, string by, DateTimeOffset now) =>
         $"update correction set state = {state}, answer = {answer}, decided_by = {by}, decided_at = {now} where id = {id} and state = 'Open'";
 
-    private static Changes Change(string action, string id, string member, string node, string detail) =>
-        new Changes().Audit(action, member, detail).Answer(id).Tell(member, Notice, id).TellPage(node, Notice, id);
+    private async Task<string?> DeskOf(Correction correction) => correction.Level > 0 ? await Above(KeeperLine.Of(correction.DecidedIn ?? correction.Path)[0]) : null;
+
+    /// <summary>A group counts to its branch, and the root stands in for its own level above.</summary>
+    private Task<string?> Above(string node) => database.First<string>($"""
+        select coalesce(b.parent, b.id) from node n join node b on b.id = case when n.kind = 'Group' then n.parent else n.id end where n.id = {node}
+        """);
+
+    /// <param name="desk">Of a dispute that was taken up. Its lines of the audit are kept there, where those who refused it do not read them.</param>
+    private static Changes Change(string action, string id, string member, string node, string detail, string? desk = null) =>
+        new Changes().Audit(action, desk ?? member, detail).Answer(id).Tell(member, Notice, id).TellPage(node, Notice, id);
 
     private static Changes Touch(CorrectionField field, string about) => field == CorrectionField.Attendance ? new Changes().TouchGathering(about) : new Changes();
 

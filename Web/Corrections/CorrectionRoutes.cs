@@ -44,7 +44,7 @@ public sealed class CorrectionRoutes : IRoutes
                 return refusal;
             }
 
-            lines.AddRange((await corrections.Below(path, open: !closed, cancellation)).Select(one => one with
+            lines.AddRange((await corrections.Below(path, open: !closed, cancellation)).Where(one => CorrectionService.Shows(by, one)).Select(one => one with
             {
                 Overdue = one.State == CorrectionState.Open && one.DueAt < now,
                 May = CorrectionService.Ask(by, one) is null,
