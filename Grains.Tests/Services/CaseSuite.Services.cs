@@ -71,10 +71,10 @@ public abstract partial class CaseSuite
         Assert.Equal(Rulebook.PartRefused, await SayAsync(bodies[1], id, PartAnswer.NotOurs, "找街道"));
         Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
 
-        var call = new EnterPartAnswer(NewId, bodies[1].Agency, PartAnswer.Yes, null, "杨科长", Now);
+        var call = new EnterPartAnswer(NewId, bodies[1].Agency, PartAnswer.Yes, null, "杨科长", Now.ToUnixTimeMilliseconds());
         Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { Who = " " }));
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5) }));
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1) }));
+        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() }));
+        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() }));
         Assert.Null(await Broker.Enter(_above, id, call));
         Assert.Contains((await RequestAsync(id)).Entries, static it => it.Text == "消防 杨科长，2026-09-30 09:10");
         Assert.Null(await DecideAsync(id));

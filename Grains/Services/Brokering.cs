@@ -11,7 +11,8 @@ public sealed record SendParts(string? RequestId, string?[]? Agencies, string? T
 
 /// <summary>An answer that came by phone.</summary>
 /// <param name="Who">Gave it, for the agency.</param>
-public sealed record EnterPartAnswer(string? RequestId, string? Agency, PartAnswer? Answer, [Optional] string? Text, string? Who, DateTimeOffset? At);
+/// <param name="At">Unix milliseconds.</param>
+public sealed record EnterPartAnswer(string? RequestId, string? Agency, PartAnswer? Answer, [Optional] string? Text, string? Who, long At);
 
 public sealed record DropPart(string? RequestId, string? Agency, string? Reason);
 
@@ -75,11 +76,12 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
     {
         // Forms know minutes only. An answer older than the last one must not replace it.
         var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault(it => it.Side == part.Side)?.At ?? file.Row.FiledAt;
-        if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At is not { } at || at > file.Now || at <= since.AddMinutes(-1))
+        if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At > file.Now.ToUnixTimeMilliseconds() || asked.At <= since.AddMinutes(-1).ToUnixTimeMilliseconds())
         {
             return Rulebook.PartCall;
         }
 
+        var at = DateTimeOffset.FromUnixTimeMilliseconds(asked.At);
         file.Note("call", Readers.All, FormattableString.Invariant($"{part.Name} {who}，{at.ToOffset(days.Calendar.Offset):yyyy-MM-dd HH:mm}"));
         return Parts.Answer(file, part, asked.Answer, asked.Text);
     });

@@ -30,7 +30,7 @@ internal sealed class DemoRequests(IServiceProvider services)
         var brokering = services.GetRequiredService<Brokering>();
         await brokering.Send(broker, permit.Id, new SendParts("demo-parts", [.. Enumerable.Range(DemoDirectory.Permit, 3).Select(DemoDirectory.AgencyId)], "三层共享办公区加两道隔断，不动承重墙，计划下周一进场。"));
         await brokering.Enter(broker, permit.Id, new EnterPartAnswer(
-            "demo-call", DemoDirectory.AgencyId(1), PartAnswer.YesIf, "有噪声的工序放在 18 点以后。", "陈老师", TimeProvider.System.GetUtcNow().AddMinutes(-1)));
+            "demo-call", DemoDirectory.AgencyId(1), PartAnswer.YesIf, "有噪声的工序放在 18 点以后。", "陈老师", TimeProvider.System.GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()));
     }
 
     private Task<Outcome> FileAsync(Actor by, int service, string text, string request, double daysAgo) =>

@@ -35,6 +35,7 @@ public sealed class ServiceDeskTests(HubServer hub)
 
         await DoAsync($"/api/agencies/{agency}/links", $$""" "contact":"{{contact}}" """);
         (await AnswerAsync()).Expect(HttpStatusCode.NotFound);
+        await DoAsync($"/api/service-requests/{id}/calls", $$""" "agency":"{{agency}}","answer":"no","text":"通道太窄","who":"杨科长","at":{{hub.Clock.GetUtcNow().ToUnixTimeMilliseconds()}} """);
 
         Task<Reply> PostAsync(string path, string fields) => officer.PostAsync(path, $$"""{"requestId":"{{Moves.Request()}}",{{fields}}}""");
         async Task DoAsync(string path, string fields) => (await PostAsync(path, fields)).Expect(HttpStatusCode.NoContent);
