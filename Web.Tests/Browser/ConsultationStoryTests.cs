@@ -114,7 +114,7 @@ public sealed class ConsultationStoryTests(DemoHub hub)
         await Expect(deputy.At("consultation-message")).ToHaveCountAsync(5);
         // Only a message stops the clock.
         await Expect(deputy.At("consultation-close")).ToHaveCountAsync(0);
-        await deputy.ConsultAsync("可以。");
+        await deputy.ConsultAsync("周六上午有人值班。");
         await deputy.At("consultation-close").ClickAsync();
         await deputy.AnswerAsync();
         await member.At("consultation-yes").ClickAsync();
