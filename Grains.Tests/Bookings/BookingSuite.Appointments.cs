@@ -1,4 +1,5 @@
 using Grains.Activities;
+using Grains.Agencies;
 using Grains.Appointments;
 using Grains.Audit;
 using Grains.Cases;
@@ -125,6 +126,29 @@ public abstract partial class BookingSuite
         Assert.Null(await Get<CaseService>().Take(
             CaseCaller.Of(_keeper), dispute, new TakeCaseStep(NewId, CaseStep.Answer, null, null, null, new WrittenAnswer(NoShowKind.Lifted, "到了", "撤销", "预约办法", "无"))));
         Assert.True((await OwnAsync(_member)).Own is [{ State: AppointmentState.Lifted, IsDisputed: false }]);
+    }
+
+    [Fact]
+    public async Task A_link_shows_a_number_and_no_no_show_for_people_who_are_withheld_from_its_issuer()
+    {
+        await AgenciesAsync(1);
+        var (link, noShows) = (DutyCaller.Of(Contact(0).Contact! with { LinkedBy = _secretary.Member }), Get<NoShows>());
+        Assert.Null(await Get<DutyDays>().Add(link, new AddDutyDay(NewId, _agencies[0], _monday, Afternoon)));
+        var day = (await DaysAsync())[0];
+        Assert.Null(await SlotAsync(_member, day, 0) ?? await SlotAsync(_neighbour, day, 1));
+        var own = (await OwnAsync(_member)).Own[0];
+        GoTo(0, 23);
+        var before = (await noShows.Visitors(link, day.Id))!.Visitors;
+        Assert.Equal((null, own.Number, "居住证", _neighbour.Name), (before[0].Name, before[0].Number, before[0].Service, before[1].Name));
+
+        Assert.Null(await noShows.Enter(link, own.Id, new EnterNoShow(NewId, true)) ?? await noShows.Dispute(_member, own.Id, new DisputeNoShow(NewId, "我到了")));
+        Assert.True((await OwnAsync(_member)).Own is [{ State: AppointmentState.NoShow, IsDisputed: true }]);
+        Assert.Equal(before, (await noShows.Visitors(link, day.Id))!.Visitors);
+
+        // Trying again is answered as for a booking that was kept.
+        GoTo(1, 9);
+        Assert.Equal(Rulebook.NoShowDay, await noShows.Enter(link, own.Id, new EnterNoShow(NewId, true)));
+        Assert.Equal(_secretary.Member, await hub.Database.First<string>($"select detail from audit where actor = {link.Id} and action = {AgencyActions.Use}"));
     }
 
     [Fact]

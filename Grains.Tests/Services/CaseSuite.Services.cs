@@ -122,7 +122,7 @@ public abstract partial class CaseSuite
         var (first, second) = (NewId, NewId);
         Assert.Equal(Rulebook.AgencyKeeper, await agencies.Link(_secretary, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
-        Assert.Equal(body, await links.Find(first));
+        Assert.Equal(body with { LinkedBy = _above.Member }, await links.Find(first));
         Assert.Null((await Get<AgencyDirectory>().For(_member)).Agencies[0].Contacts[0].LinkedAt);
 
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(second)));

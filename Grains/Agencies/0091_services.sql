@@ -35,6 +35,8 @@ create table agency_contact (
     -- The hash of the personal link; null while there is none.
     secret ctext,
     linked_at bigint,
+    -- The officer who issued it.
+    linked_by ctext,
     created_at bigint not null
 );
 create index agency_contact_agency on agency_contact (agency);

@@ -40,5 +40,6 @@ public static class AgencyActions
     public const string Change = "agency.change";
     public const string Link = "agency.link";
     public const string Unlink = "agency.unlink";
+    public const string Use = "agency.use";
     public const string Pool = "agency.pool";
 }

@@ -86,7 +86,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         : asked.Removed && asked.Id is not null ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
         : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone) ? Rulebook.AgencyValues
         : asked.Id is null && agency.Contacts.Length >= Most ? Rulebook.AgencyFull
-        : new Changes().May($"update agency_contact set secret = null, linked_at = null where id = {asked.Id ?? ""} and name <> {name}").Must($"""
+        : new Changes().May($"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}").Must($"""
             insert into agency_contact (id, agency, name, phone, created_at) values ({asked.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
             on conflict (id) do update set name = excluded.name, phone = excluded.phone
             """)));
@@ -97,7 +97,9 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         Keep(by, id, request, secret is null ? AgencyActions.Unlink : AgencyActions.Link, async (agency, now) =>
             !agency.Contacts.Any(it => it.Id == contact) ? Rulebook.NotFound
             : await database.First<string>($"select id from agency_contact where secret = {secret ?? ""} and id <> {contact}") is not null ? Rulebook.Conflict
-            : new Changes().Must($"update agency_contact set secret = {secret}, linked_at = {(secret is null ? (DateTimeOffset?)null : now)} where id = {contact}"));
+            : new Changes().Must($"""
+                update agency_contact set secret = {secret}, linked_at = {(secret is null ? (DateTimeOffset?)null : now)}, linked_by = {(secret is null ? null : by.Member)} where id = {contact}
+                """));
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => HandOver(changes, node, $"{into}");
 

@@ -1,3 +1,6 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+using System.Text;
 using Dapper;
 using Grains.Time;
 
@@ -22,6 +25,9 @@ internal sealed record AppointmentRow(
     DateTimeOffset EndsAt, AppointmentState State, string? MissedBy, string? Dispute, bool IsDisputed)
 {
     public string[] PaperList => Lines(Papers);
+
+    /// <summary>What the person shows at the counter. With the slot it tells the booking apart, and it says nothing about them.</summary>
+    public string Number => FormattableString.Invariant($"{BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(Id))) % 10_000:D4}");
 
     public static string[] Lines(string? text) => (text ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

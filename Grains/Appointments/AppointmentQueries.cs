@@ -13,7 +13,7 @@ public sealed record DutyBrief(string Id, string AgencyName, DateTimeOffset Star
 /// <param name="Dispute">The case in which the no-show was disputed. While <paramref name="IsDisputed"/>, it has no answer.</param>
 public sealed record OwnAppointment(
     string Id, string Duty, string AgencyName, string Place, string? Service, string[] Papers, string[] Ticked, DateTimeOffset StartsAt, DateTimeOffset EndsAt, AppointmentState State,
-    string? Dispute, bool IsDisputed);
+    string? Dispute, bool IsDisputed, string Number);
 
 /// <param name="Own">Those to come, and no-shows as long as they can count.</param>
 /// <param name="LimitedUntil">Until then the reader can have one open booking, not two.</param>
@@ -88,5 +88,5 @@ public sealed class AppointmentQueries(HubDatabase database, DutyQueries duties,
         row.CancelledAt is null ? Math.Max(0, row.Slots.Count(it => it > now) - row.BookedAhead) : 0);
 
     private static OwnAppointment View(AppointmentRow it) => new(
-        it.Id, it.Duty, it.AgencyName, it.Place, it.ServiceName, it.PaperList, AppointmentRow.Lines(it.Ticked), it.StartsAt, it.EndsAt, it.State, it.Dispute, it.IsDisputed);
+        it.Id, it.Duty, it.AgencyName, it.Place, it.ServiceName, it.PaperList, AppointmentRow.Lines(it.Ticked), it.StartsAt, it.EndsAt, it.State, it.Dispute, it.IsDisputed, it.Number);
 }

@@ -9,11 +9,12 @@ using Storage;
 
 namespace Grains.Appointments;
 
+/// <param name="Name">Absent where the person is withheld from whoever issued the link. The booking then reads as a new one, whatever came of it.</param>
 /// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>
 /// <param name="IsToday">It has begun today, so a no-show can be entered.</param>
-public sealed record Visitor(string Id, DateTimeOffset At, string Name, string? Service, int Papers, int Ready, AppointmentState State, bool IsDisputed, bool IsToday);
+public sealed record Visitor(string Id, DateTimeOffset At, string Number, string? Name, string? Service, int Papers, int Ready, AppointmentState State, bool IsDisputed, bool IsToday);
 
-/// <param name="Withheld">Appointments of the reader's own branch and colleagues, which only the agency sees.</param>
+/// <param name="Withheld">Appointments of the reader's own branch and colleagues, which only a link shows.</param>
 public sealed record VisitorList([property: JsonIgnore] string Node, Visitor[] Visitors, int Withheld);
 
 /// <param name="Missed">Else the entry is taken back.</param>
@@ -21,7 +22,10 @@ public sealed record EnterNoShow(string? RequestId, [property: JsonRequired] boo
 
 public sealed record DisputeNoShow(string? RequestId, [Optional] string? Reason);
 
-/// <summary>The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post.</summary>
+/// <summary>
+/// The list at the counter, and no-shows. Whoever belongs to the person's branch or employer sees neither, whatever their post,
+/// and no more by a link that they have issued.
+/// </summary>
 public sealed class NoShows(
     CommandRunner commands, HubDatabase database, AppointmentQueries appointments, DutyQueries duties, CaseService cases, ActivityNotices notices, HubCalendar calendar, TimeProvider clock)
     : IFeature
@@ -36,23 +40,24 @@ public sealed class NoShows(
         }
 
         var rows = await appointments.Read($"p.duty = {duty} and p.{DutyRow.Holds} and {SeenBy(by)}");
-        var names = (await database.Query<(string Id, string Name)>($"select id, name from member where id in {rows.Select(static it => it.Member).ToArray()}")).ToDictionary();
+        var (names, now) = (await Names(by, [.. rows.Select(static it => it.Member)]), clock.Now());
         return new VisitorList(
             day.Node,
-            [.. rows.Select(it => new Visitor(
-                it.Id, it.StartsAt, names[it.Member], it.ServiceName, it.PaperList.Length, it.PaperList.Intersect(AppointmentRow.Lines(it.Ticked)).Count(), it.State, it.IsDisputed,
-                IsToday(it, clock.Now())))],
+            [.. rows.Select(it => names.TryGetValue(it.Member, out var name)
+                ? new Visitor(
+                    it.Id, it.StartsAt, it.Number, name, it.ServiceName, it.PaperList.Length, it.PaperList.Intersect(AppointmentRow.Lines(it.Ticked)).Count(), it.State, it.IsDisputed,
+                    IsToday(it, now))
+                : new Visitor(it.Id, it.StartsAt, it.Number, null, it.ServiceName, 0, 0, AppointmentState.Booked, false, IsToday(it, now)))],
             Math.Max(0, day.Booked - rows.Count));
     }
 
     /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
     public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) => commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now =>
         await appointments.Read($"p.id = {id} and p.{DutyRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
+        : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
         : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
         : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? Rulebook.NoShowDay
-        : new Changes().Must($"""
-            update appointment set state = {(asked.Missed ? AppointmentState.NoShow : AppointmentState.Lifted)}, missed_by = coalesce(missed_by, {by.Id}) where id = {id} and state = {row.State}
-            """).Then(await notices.Send(new ActivityNotice(asked.Missed ? ActivityNews.NoShow : ActivityNews.NoShowLifted, row.Duty, TitleOf(row), "", now), $"{row.Member}")));
+        : await Record(by, row, asked.Missed, now));
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
     public Task<Refusal?> Dispute(Actor by, string id, DisputeNoShow asked) => commands.Run(by.Member, asked.RequestId, $"dispute {id}", async now =>
@@ -79,6 +84,22 @@ public sealed class NoShows(
         // If only the person's own people could decide, the doubt counts for the person.
         return filed.Refusal == Rulebook.CaseNoDesk ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'") : filed;
     });
+
+    /// <summary>The answer depends on the day alone, so that trying tells nothing of what was entered before.</summary>
+    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => !IsToday(row, now) ? Rulebook.NoShowDay
+        : row.State == (missed ? AppointmentState.Booked : AppointmentState.NoShow) ? await Record(by, row, missed, now)
+        : new Changes().Must($"update appointment set at = at where id = {row.Id}");
+
+    private async Task<Changes> Record(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => new Changes().Must($"""
+        update appointment set state = {(missed ? AppointmentState.NoShow : AppointmentState.Lifted)}, missed_by = coalesce(missed_by, {by.Id}) where id = {row.Id} and state = {row.State}
+        """).Then(await notices.Send(new ActivityNotice(missed ? ActivityNews.NoShow : ActivityNews.NoShowLifted, row.Duty, TitleOf(row), "", now), $"{row.Member}"));
+
+    /// <summary>Whoever issued a link has seen its code, so it names nobody who is withheld from them.</summary>
+    private async Task<Dictionary<string, string>> Names(DutyCaller by, string[] people)
+    {
+        var shown = by.Contact?.LinkedBy is { } issuer ? (Sql)$"not {IsCloseTo($"person.id", $"{issuer}")}" : $"1 = 1";
+        return (await database.Query<(string Id, string Name)>($"select person.id, person.name from member person where person.id in {people} and {shown}")).ToDictionary();
+    }
 
     private static Sql SeenBy(DutyCaller by) => by.Officer is { } officer ? (Sql)$"not {IsCloseTo($"p.member", $"{officer.Member}")}" : $"1 = 1";
 

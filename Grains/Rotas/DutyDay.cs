@@ -28,6 +28,9 @@ public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
 
     public static DutyCaller Of(LinkedContact contact) => new(null, contact);
 
+    /// <summary>The audit's line that says who issued the link, where one is used.</summary>
+    internal Changes LinkUsed() => Contact?.LinkedBy is { } issuer ? new Changes().Audit(AgencyActions.Use, Contact.Node, issuer) : new Changes();
+
     internal bool SpeaksFor(string agency, string node) => Officer is null ? Contact!.Agency == agency : Hosts.ActsFor(Officer, node);
 }
 

@@ -38,14 +38,14 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, DutyQ
         return midnight.AddMinutes(hours.Ends) <= now ? Rulebook.RotaHours
             : await database.First<long>(overlapping) > 0 ? Rulebook.RotaTwice
             : new Changes().Must($"update agency set name = name where id = {asked.Agency}").Then(Insert(id, asked.Agency!, midnight, hours, byRota: false))
-                .Must($"update duty_day set version = version where id = {id} and ({overlapping}) = 1").Audit(RotaActions.Add, node, id).TellOpenPages(DutyRow.Notice, id);
+                .Must($"update duty_day set version = version where id = {id} and ({overlapping}) = 1").Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyRow.Notice, id);
     });
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest asked) => commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now =>
         await duties.SpokenFor(by, id) is not { } row ? Rulebook.NotFound
         : !row.IsOpenAt(now) ? Rulebook.DutyOver
         : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
-        : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id));
+        : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
 
     /// <summary>Each agency says it for its own day, and the second consent makes the swap. People had booked the agency, so their appointments are called off.</summary>
     public Task<Refusal?> Swap(DutyCaller by, string id, SwapDuty asked) => commands.Run(by.Id, asked.RequestId, $"swap {id} {asked.With} {asked.Agrees}", async now =>
@@ -71,8 +71,8 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, DutyQ
 
         return (by.Contact?.Name ?? ActivityRules.Line(asked.Who)) is not { } who ? Rulebook.RotaWho
             : other.SwapWith != own.Id
-                ? changes.Must($"update duty_day set swap_with = {other.Id}, swap_by = {who}, version = version + 1 where id = {id}").Audit(RotaActions.Consent, own.Node, id)
-            : changes.Then(await CallOff(own, "", now)).Then(await CallOff(other, "", now)).Audit(RotaActions.Swap, own.Node, $"{id} {other.Id}")
+                ? changes.Must($"update duty_day set swap_with = {other.Id}, swap_by = {who}, version = version + 1 where id = {id}").Audit(RotaActions.Consent, own.Node, id).Then(by.LinkUsed())
+            : changes.Then(await CallOff(own, "", now)).Then(await CallOff(other, "", now)).Audit(RotaActions.Swap, own.Node, $"{id} {other.Id}").Then(by.LinkUsed())
                 .Must($"update duty_day set agency = {other.Agency}, swap_by = {who} where id = {id}").Must($"update duty_day set agency = {own.Agency}, swap_by = {other.SwapBy} where id = {other.Id}");
     });
 

@@ -1,4 +1,5 @@
 using Grains.Activities;
+using Grains.Agencies;
 using Grains.Appointments;
 using Grains.Rotas;
 using Grains.Rules;
@@ -46,5 +47,6 @@ public sealed class DutyDayRoutes : IRoutes
 
     /// <summary>No names are shown unless the look is on record.</summary>
     private static async Task<VisitorList?> Visitors(DutyCaller by, string id, NoShows noShows, Looks looks) =>
-        await noShows.Visitors(by, id) is { } list && await looks.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null ? list : null;
+        await noShows.Visitors(by, id) is { } list && await looks.NoteAsync(by.Id, RotaActions.Look, list.Node, id) is null
+        && (by.Contact?.LinkedBy is not { } issuer || await looks.NoteAsync(by.Id, AgencyActions.Use, list.Node, issuer) is null) ? list : null;
 }

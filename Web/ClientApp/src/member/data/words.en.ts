@@ -412,6 +412,7 @@ const words: typeof zh = {
     'agency.change': 'changed the service directory',
     'agency.link': 'gave an agency’s contact a personal link',
     'agency.unlink': 'revoked an agency contact’s link',
+    'agency.use': 'used a personal link (with who issued it)',
     'agency.pool': 'dealt with a proposal to invite an agency',
     'desk.hours': 'changed the desk hours for questions',
     'desk.rota': 'set the duty rota for questions',

@@ -407,6 +407,7 @@ export default {
     'agency.change': '修改办事目录',
     'agency.link': '给部门联系人发专用链接',
     'agency.unlink': '停用部门联系人的专用链接',
+    'agency.use': '使用专用链接（附发链接的人）',
     'agency.pool': '处理请部门来讲的提议',
     'desk.hours': '修改问支部的工作时间',
     'desk.rota': '安排问支部的值班',

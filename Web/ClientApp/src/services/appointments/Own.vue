@@ -36,6 +36,7 @@ const dispute = () =>
     </p>
     <p>{{ [appointment.agencyName, appointment.service, appointment.place].filter(Boolean).join(' · ') }}</p>
     <template v-if="appointment.state === 'booked'">
+      <p data-testid="appointment-number">{{ t('appointments.number', { number: appointment.number }) }}</p>
       <fieldset v-if="appointment.papers.length">
         <legend class="legend">{{ t('appointments.papers') }}</legend>
         <div class="choices">

@@ -23,6 +23,7 @@ const words: typeof zh = {
   stopWaiting: 'Stop waiting',
   waiting: 'You will be told when somebody cancels. The first tap wins.',
   rule: 'The agency and those who organise the duty see your name. Your branch and employer do not. You can cancel until it begins.',
+  number: 'Booking number {number}. Show it at the counter.',
   papers: 'Tick each paper once you have it. Nothing is uploaded',
   cancel: 'Cancel the appointment',
   states: {

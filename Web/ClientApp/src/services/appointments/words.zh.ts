@@ -21,6 +21,7 @@ export default {
   stopWaiting: '不用通知了',
   waiting: '有人取消时会通知你，先点先得。',
   rule: '值班部门和组织值班的人能看到你的姓名，你的支部和单位看不到。开始前都可以取消。',
+  number: '预约号 {number}，到窗口时出示',
   papers: '备好一样勾一样，不用上传',
   cancel: '取消预约',
   states: {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { watch } from 'vue'
+import { reactive, watch } from 'vue'
 import { useAction } from '@/member/training/requests'
-import type { BoardDay } from '@/shared/api/schema'
+import type { BoardDay, Visitor } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
@@ -13,8 +13,14 @@ const { t, clock } = useFormat()
 const { data, refusal, load } = useLoaded(() => props.door.visitors(props.day.id))
 watch(() => props.day.booked, load)
 const { act, fault } = useAction(load)
+/** Of a booking without a name the hub does not tell what was entered, so only this page knows. */
+const entered = reactive(new Map<string, Visitor['state']>())
+const stateOf = (it: Visitor) => (!it.name && entered.get(it.id)) || it.state
 const enter = (id: string, missed: boolean) =>
-  act((requestId) => props.door.noShow(id, { requestId, missed }))
+  act(async (requestId) => {
+    await props.door.noShow(id, { requestId, missed })
+    entered.set(id, missed ? 'noShow' : 'lifted')
+  })
 </script>
 
 <template>
@@ -23,9 +29,9 @@ const enter = (id: string, missed: boolean) =>
     <ul class="list">
       <li v-for="it in data?.visitors" :key="it.id" class="spread">
         <div>
-          {{ clock(it.at) }} {{ it.name }}
-          <span v-if="it.state !== 'booked'" class="tag">{{
-            t(it.isDisputed ? 'rota.disputed' : `rota.states.${it.state}`)
+          {{ clock(it.at) }} {{ it.name ?? t('rota.number', { number: it.number }) }}
+          <span v-if="stateOf(it) !== 'booked'" class="tag">{{
+            t(it.isDisputed ? 'rota.disputed' : `rota.states.${stateOf(it)}`)
           }}</span>
           <p class="small quiet">
             {{
@@ -36,16 +42,17 @@ const enter = (id: string, missed: boolean) =>
           </p>
         </div>
         <button
-          v-if="it.state === 'noShow' || (it.state === 'booked' && it.isToday)"
+          v-if="stateOf(it) === 'noShow' || (stateOf(it) === 'booked' && it.isToday)"
           type="button"
           class="button slim soft"
           data-testid="no-show"
-          @click="enter(it.id, it.state === 'booked')"
+          @click="enter(it.id, stateOf(it) === 'booked')"
         >
-          {{ t(it.state === 'booked' ? 'rota.enter' : 'rota.takeBack') }}
+          {{ t(stateOf(it) === 'booked' ? 'rota.enter' : 'rota.takeBack') }}
         </button>
       </li>
     </ul>
+    <p v-if="data?.visitors.some((it) => !it.name)" class="small quiet">{{ t('rota.byNumber') }}</p>
     <p v-if="data?.withheld" class="small quiet">{{ t('rota.withheld', { n: data.withheld }) }}</p>
   </div>
 </template>

@@ -29,6 +29,9 @@ const words: typeof zh = {
   booked: '{n} of {of} booked',
   visitors: 'Who comes',
   ready: '{n} of {of} papers ready',
+  number: 'Booking number {number}',
+  byNumber:
+    'Where there is no name, ask for the booking number at the counter. A no-show that you enter counts, but is not shown when you come back.',
   withheld:
     '1 more appointment is shown only to the agency. | {n} more appointments are shown only to the agency.',
   enter: 'Enter no-show',

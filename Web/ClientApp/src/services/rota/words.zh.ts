@@ -26,6 +26,8 @@ export default {
   booked: '已约 {n}/{of}',
   visitors: '预约名单',
   ready: '材料已备 {n}/{of}',
+  number: '预约号 {number}',
+  byNumber: '没有姓名的预约，请在窗口核对预约号。记下的未到场会生效，但下次打开时不显示。',
   withheld: '另有 {n} 个预约只有值班部门能看到。',
   enter: '记未到场',
   takeBack: '撤销记录',
