@@ -104,10 +104,25 @@ public abstract partial class BookingSuite
         Assert.True(await RingsAtOnceAsync(_member));
 
         var view = (await Get<VenueQueries>().View(_member, venue))!;
-        Assert.Equal((new NearVenue(near, "北 400 米", 400), At(8, 14)), (view.Closure!.Nearest, view.Taken.Single().From));
+        Assert.Equal((new NearVenue(near, "北 400 米", 400), At(8, 14)), (view.Closures.Single().Nearest, view.Taken.Single().From));
         Assert.EndsWith("北 900 米, 900 m away.", (await BookAsync(_member, venue, 2, 14, 16)).Refusal!.En, StringComparison.Ordinal);
         Assert.Equal(Rulebook.VenueClosed.Rule, (await BookAsync(_member, far, 2, 20, 22)).Refusal?.Rule);
         Assert.Null((await BookAsync(_member, venue, 3, 14, 16)).Refusal);
+    }
+
+    [Fact]
+    public async Task A_second_closure_of_a_venue_keeps_the_first_and_each_is_lifted_alone()
+    {
+        var (venue, venues) = (await VenueAsync(), Get<VenueService>());
+        Assert.Null(await venues.Close(_keeper, venue, new CloseVenue(NewId, _monday, _monday.AddDays(4), "漏水")));
+        Assert.Null(await venues.Close(_keeper, venue, new CloseVenue(NewId, _monday.AddDays(44), _monday.AddDays(45), "检修")));
+        Assert.NotNull((await BookAsync(_member, venue, 2, 14, 16)).Refusal);
+        var closures = (await Get<VenueQueries>().View(_member, venue))!.Closures;
+        Assert.Equal(["漏水", "检修"], closures.Select(static it => it.Reason));
+
+        Assert.Null(await venues.Close(_keeper, venue, new CloseVenue(NewId, null, null, null, Lifts: closures[0].Id)));
+        Assert.Null((await BookAsync(_member, venue, 2, 14, 16)).Refusal);
+        Assert.NotNull((await BookAsync(_member, venue, 44, 14, 16)).Refusal);
     }
 
     [Fact]

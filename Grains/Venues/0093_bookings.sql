@@ -13,13 +13,20 @@ create table venue (
     approves bigint not null,
     latitude bigint not null,
     longitude bigint not null,
-    closed_from bigint,
-    closed_until bigint,
-    closed_why ctext not null default '',
     removed_at bigint,
     version bigint not null default 0
 );
 create index venue_node on venue (node, name);
+
+-- [starts_at, ends_at); without an end, until further notice.
+create table venue_closure (
+    id ctext not null primary key,
+    venue ctext not null,
+    starts_at bigint not null,
+    ends_at bigint,
+    reason ctext not null
+);
+create index venue_closure_venue on venue_closure (venue, starts_at);
 
 create table venue_booking (
     id ctext not null primary key,

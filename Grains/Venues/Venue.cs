@@ -38,9 +38,15 @@ public sealed record TimeRange(DateTimeOffset From, DateTimeOffset To)
 }
 
 [method: ExplicitConstructor]
+internal sealed record ClosureRow(string Id, string Venue, DateTimeOffset StartsAt, DateTimeOffset? EndsAt, string Reason)
+{
+    public TimeRange Time => new(StartsAt, EndsAt ?? DateTimeOffset.MaxValue);
+}
+
+[method: ExplicitConstructor]
 internal sealed record VenueRow(
     string Id, string Node, string NodeName, string Path, VenueKind Kind, string Name, string Address, string Phone, int Seats, int Opens, int Closes, bool DaysOff, bool Approves,
-    long Latitude, long Longitude, DateTimeOffset? ClosedFrom, DateTimeOffset? ClosedUntil, string ClosedWhy, long Version)
+    long Latitude, long Longitude, long Version)
 {
     /// <summary>The live event for its pages.</summary>
     public const string Notice = "venue";
@@ -49,15 +55,16 @@ internal sealed record VenueRow(
 
     public VenuePlan Plan => new(Kind, Name, Address, Phone, Seats, Opens, Closes, DaysOff, Approves, new Coordinates(CoordinateSystem.Wgs84, Position.Latitude, Position.Longitude));
 
-    public TimeRange? Closure => ClosedFrom is { } from ? new TimeRange(from, ClosedUntil ?? DateTimeOffset.MaxValue) : null;
+    /// <summary>Those that are not over, the earliest first.</summary>
+    public IReadOnlyList<ClosureRow> Closures { get; init; } = [];
 
-    public bool IsClosedAt(DateTimeOffset moment) => ClosedFrom <= moment && !(ClosedUntil <= moment);
+    public bool IsClosedAt(DateTimeOffset moment) => Closures.Any(it => it.StartsAt <= moment && moment < it.Time.To);
 
     public bool IsOpenFor(TimeRange time, WorkingDays days)
     {
         var day = days.Calendar.DateOf(time.From);
         var midnight = days.Calendar.At(day, TimeOnly.MinValue);
-        return time.From >= midnight.AddMinutes(Opens) && time.To <= midnight.AddMinutes(Closes) && (DaysOff || days.IsWorking(day)) && Closure?.Overlaps(time) != true;
+        return time.From >= midnight.AddMinutes(Opens) && time.To <= midnight.AddMinutes(Closes) && (DaysOff || days.IsWorking(day)) && !Closures.Any(it => it.Time.Overlaps(time));
     }
 
     public bool IsKeptBy(Actor by) => Hosts.Organises(by, Path);

@@ -17,7 +17,7 @@ public sealed record NearVenue(string Id, string Name, int Metres);
 
 /// <param name="Until">Null: until further notice.</param>
 /// <param name="Nearest">The nearest venue that is open then.</param>
-public sealed record VenueClosure(DateTimeOffset From, DateTimeOffset? Until, string Reason, NearVenue? Nearest);
+public sealed record VenueClosure(string Id, DateTimeOffset From, DateTimeOffset? Until, string Reason, NearVenue? Nearest);
 
 /// <summary>A time at which the venue is not free. Who has it is not told.</summary>
 public sealed record TakenTime(DateTimeOffset From, DateTimeOffset To, bool IsHeld);
@@ -32,7 +32,7 @@ public sealed record BookingsView(BookingView[] Bookings);
 /// <param name="Bookings">The reader's own; for whoever keeps the venue, all.</param>
 /// <param name="Units">For which the reader may book.</param>
 public sealed record VenueView(
-    string Id, string NodeName, VenuePlan Plan, long Version, VenueClosure? Closure, TakenTime[] Taken, BookingView[] Bookings, IReadOnlyList<HostUnit> Units, bool Keeps);
+    string Id, string NodeName, VenuePlan Plan, long Version, VenueClosure[] Closures, TakenTime[] Taken, BookingView[] Bookings, IReadOnlyList<HostUnit> Units, bool Keeps);
 
 /// <summary>Where a member can ask in person.</summary>
 public sealed record ActivityCentre(string Id, string Name, string Address, string Phone, int Opens, int Closes, bool DaysOff);
@@ -77,10 +77,11 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
         var taken = await database.Query<(DateTimeOffset From, DateTimeOffset To, BookingState State)>($"""
             select t.starts_at, t.ends_at, b.state from venue_time t join venue_booking b on b.id = t.booking where t.venue = {id} and t.holds = 1 and t.ends_at > {now} order by t.starts_at
             """);
-        var closure = row.Closure is { } closed && closed.To > now
-            ? new VenueClosure(closed.From, row.ClosedUntil, row.ClosedWhy, await Nearest(row, it => !it.IsClosedAt(closed.From > now ? closed.From : now))) : null;
+        var around = row.Closures.Count > 0 ? await Around(row.Path) : [];
+        var closures = row.Closures.Select(it => new VenueClosure(
+            it.Id, it.StartsAt, it.EndsAt, it.Reason, Nearest(row.Position, around.Where(other => !other.IsClosedAt(it.StartsAt > now ? it.StartsAt : now)))));
         return new VenueView(
-            id, row.NodeName, row.Plan, row.Version, closure, [.. taken.Select(static it => new TakenTime(it.From, it.To, it.State == BookingState.Held))],
+            id, row.NodeName, row.Plan, row.Version, [.. closures], [.. taken.Select(static it => new TakenTime(it.From, it.To, it.State == BookingState.Held))],
             await Views(by, $"b.venue = {id} and ({Ours(by)} or ({row.IsKeptBy(by)} = 1 and b.state in ('Held', 'Booked')))"), await UnitsFor(by), row.IsKeptBy(by));
     }
 
@@ -106,9 +107,16 @@ public sealed class VenueQueries(HubDatabase database, HubCalendar calendar, Tim
     internal static NearVenue? Nearest(Position to, IEnumerable<VenueRow> among) =>
         among.MinBy(it => to.MetresTo(it.Position)) is { } near ? new NearVenue(near.Id, near.Name, to.MetresTo(near.Position)) : null;
 
-    internal Task<IReadOnlyList<VenueRow>> Read(Sql which) => database.Query<VenueRow>($"""
-        select v.*, n.name as node_name, n.path from venue v join node n on n.id = v.node where v.removed_at is null and {which} order by v.kind, v.name, v.id
-        """);
+    /// <summary>Closures are read second: one that comes in between has changed the venue's version.</summary>
+    internal async Task<IReadOnlyList<VenueRow>> Read(Sql which)
+    {
+        Sql listed = $"venue v join node n on n.id = v.node where v.removed_at is null and {which}";
+        var rows = await database.Query<VenueRow>($"select v.*, n.name as node_name, n.path from {listed} order by v.kind, v.name, v.id");
+        var closures = (await database.Query<ClosureRow>($"""
+            select * from venue_closure where venue in (select v.id from {listed}) and (ends_at is null or ends_at > {clock.Now()}) order by starts_at, id
+            """)).ToLookup(static it => it.Venue);
+        return [.. rows.Select(it => it with { Closures = [.. closures[it.Id]] })];
+    }
 
     internal Task<IReadOnlyList<BookingRow>> Bookings(Sql which, int most = Paging.Most) => database.Query<BookingRow>($"""
         select b.*, v.name as venue_name, v.node, n.path, u.name as unit_name, m.name as decider_name

@@ -11,10 +11,12 @@ public sealed record AddVenue(string? RequestId, string? Node, VenuePlan? Plan);
 /// <param name="Version">The one that the officer has seen.</param>
 public sealed record ChangeVenue(string? RequestId, long Version, VenuePlan? Plan);
 
-/// <param name="From">The first day on which it is closed. Without one, it is open again.</param>
+/// <param name="From">The first day on which it is closed. Without one, closures are lifted.</param>
 /// <param name="Until">The last day. Without one, until further notice.</param>
 /// <param name="ForGood">It leaves the list, now.</param>
-public sealed record CloseVenue(string? RequestId, [Optional] DateOnly? From, [Optional] DateOnly? Until, [Optional] string? Reason, bool ForGood = false);
+/// <param name="Lifts">The closure that is lifted. Without one, all are.</param>
+public sealed record CloseVenue(
+    string? RequestId, [Optional] DateOnly? From, [Optional] DateOnly? Until, [Optional] string? Reason, bool ForGood = false, string? Lifts = null);
 
 /// <summary>Keeps the directory of venues: for the officers of a venue's node and of those above it.</summary>
 public sealed class VenueService(CommandRunner commands, VenueQueries venues, VenueBookings bookings, HubCalendar calendar) : IFeature, INodeEnds
@@ -42,7 +44,7 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
         : asked.Version != row.Version ? Rulebook.VenueChanged
         : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
 
-    /// <summary>Cancels what is booked for those days in the same commit.</summary>
+    /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
     public Task<Refusal?> Close(Actor by, string id, CloseVenue asked) => commands.Run(by.Member, asked.RequestId, $"close {id}", async now =>
     {
         if (await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by))
@@ -54,7 +56,8 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
         var (first, last) = asked.ForGood ? (today, null) : (asked.From, asked.Until);
         if (first is null)
         {
-            return changes.Must($"update venue set closed_from = null, closed_until = null, closed_why = '', version = version + 1 where id = {id}");
+            return changes.May($"delete from venue_closure where venue = {id} and ({asked.Lifts is null} = 1 or id = {asked.Lifts ?? ""})")
+                .Must($"update venue set version = version + 1 where id = {id}");
         }
 
         if (first < today || last < first || (last ?? first) > today.AddYears(ClosedYearsMost) || ActivityRules.Line(asked.Reason) is not { } reason)
@@ -70,9 +73,11 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
             changes.Then(await bookings.Release(booking, lost.Overlaps, by, reason, now) ?? new Changes());
         }
 
+        changes.May($"delete from venue_closure where venue = {id} and ends_at <= {now}").Then(InsertClosure(id, from, until, reason));
+
         // Finds no row if somebody has booked meanwhile, who has to be told too.
         return changes.Must($"""
-            update venue set closed_from = {from}, closed_until = {until}, closed_why = {reason}, removed_at = {(asked.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
+            update venue set removed_at = {(asked.ForGood ? now : (DateTimeOffset?)null)}, version = version + 1
             where id = {id} and not exists (select 1 from venue_time where venue = {id} and holds = 1 and ends_at > {lost.From} and starts_at < {lost.To})
             """);
     });
@@ -86,6 +91,9 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
                 {at.StoredLatitude}, {at.StoredLongitude})
             """);
     }
+
+    public static Changes InsertClosure(string venue, DateTimeOffset from, DateTimeOffset? until, string reason) =>
+        new Changes().Must($"insert into venue_closure (id, venue, starts_at, ends_at, reason) values ({Ids.New("vc-")}, {venue}, {from}, {until}, {reason})");
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
         .May($"update venue set node = {into}, version = version + 1 where node = {node}").May($"update venue_booking set unit = {into}, version = version + 1 where unit = {node}")

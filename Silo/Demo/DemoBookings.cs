@@ -43,7 +43,7 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
         Venue("vn-demo-books", VenueKind.Station, "研发楼红色书屋", "研发楼 A 座二层", 16, 40.0391, 116.2962);
         Venue("vn-demo-closed", VenueKind.Station, "二食堂职工之家", "二食堂三层", 60, 40.0431, 116.2988);
         Venue("vn-demo-riders", VenueKind.Station, "物流园骑手驿站", "物流园东门", 12, 40.0602, 116.3188);
-        _changes.Must($"update venue set closed_from = {Midnight(-3)}, closed_until = {Midnight(21)}, closed_why = '更换地板' where id = 'vn-demo-closed'");
+        _changes.Then(VenueService.InsertClosure("vn-demo-closed", Midnight(-3), Midnight(21), "更换地板"));
 
         string[] others = [.. Branches.Where(it => it != member.Node)];
         Book("vb-demo-series", others[0], "每周党课", null, 3, 10, 17, 24);

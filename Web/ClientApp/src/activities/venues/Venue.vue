@@ -20,8 +20,8 @@ const { data, refusal, load } = useResource(() => get('/api/venues/{id}', { id: 
 useOpenPage(['venue'], load, () => props.id)
 const { act, fault } = useAction(load)
 const sheet = ref<'book' | 'change' | 'close'>()
-const reopen = () =>
-  act((requestId) => post('/api/venues/{id}/close', { requestId, forGood: false }, { id: props.id }))
+const lift = (lifts: string) =>
+  act((requestId) => post('/api/venues/{id}/close', { requestId, forGood: false, lifts }, { id: props.id }))
 
 const facts = computed(() => {
   const { kind, seats, opens, closes, daysOff, approves } = data.value!.plan
@@ -41,23 +41,26 @@ const facts = computed(() => {
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.plan.name }}</h1>
-      <section v-if="data.closure" class="card stack" data-testid="venue-closed">
+      <section v-for="it in data.closures" :key="it.id" class="card stack" data-testid="venue-closed">
         <p>
           {{
-            t(data.closure.until ? 'venues.closedBetween' : 'venues.closedFrom', {
-              from: day(data.closure.from),
-              until: day((data.closure.until ?? 1) - 1),
-              why: data.closure.reason,
+            t(it.until ? 'venues.closedBetween' : 'venues.closedFrom', {
+              from: day(it.from),
+              until: day((it.until ?? 1) - 1),
+              why: it.reason,
             })
           }}
         </p>
-        <p v-if="data.closure.nearest">
-          <RouterLink class="link" :to="`/activities/venues/${data.closure.nearest.id}`">{{
+        <p v-if="it.nearest">
+          <RouterLink class="link" :to="`/activities/venues/${it.nearest.id}`">{{
             t('venues.nearest', {
-              name: data.closure.nearest.name,
-              far: distance(data.closure.nearest.metres),
+              name: it.nearest.name,
+              far: distance(it.nearest.metres),
             })
           }}</RouterLink>
+        </p>
+        <p v-if="data.keeps">
+          <button type="button" class="button slim" @click="lift(it.id)">{{ t('venues.lift') }}</button>
         </p>
       </section>
       <section class="card stack">
@@ -74,9 +77,6 @@ const facts = computed(() => {
         <p v-if="data.keeps" class="row">
           <button type="button" class="button slim" @click="sheet = 'change'">
             {{ t('venues.change') }}
-          </button>
-          <button v-if="data.closure" type="button" class="button slim" @click="reopen">
-            {{ t('venues.reopen') }}
           </button>
           <button type="button" class="button slim soft" data-testid="venue-close" @click="sheet = 'close'">
             {{ t('venues.close.title') }}

@@ -24,7 +24,7 @@ const words: typeof zh = {
   keptBy: 'Kept by {name}',
   add: 'Add a venue',
   change: 'Change the venue',
-  reopen: 'Open again',
+  lift: 'Lift this closure',
   book: 'Book the venue',
   taken: 'Times that are taken',
   allFree: 'Nobody has booked it yet.',

@@ -22,7 +22,7 @@ export default {
   keptBy: '由{name}管理',
   add: '登记场地',
   change: '修改场地',
-  reopen: '恢复开放',
+  lift: '取消这次暂停',
   book: '预订场地',
   taken: '已占用的时段',
   allFree: '还没有人预订。',
