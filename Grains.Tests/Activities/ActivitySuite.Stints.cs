@@ -23,6 +23,16 @@ public abstract partial class ActivitySuite
     }
 
     [Fact]
+    public async Task Only_the_units_whose_quota_the_officer_can_set_are_offered()
+    {
+        var group = await _scene.NodeAsync(new RosterNode(_a.Node, _committee.Id, NodeKind.Branch, "A", _a.Path), "一组", NodeKind.Group);
+        Assert.Empty((await Get<Quotas>().View(_a)).Units);
+        Assert.Equal(Rulebook.NotFound, await Get<Quotas>().Set(_a, new SetQuota(NewId, group.Id, 0, Today.Year, 0, "自己")));
+        Assert.Equal([_committee.Id, _a.Node, _b.Node, _c.Node], (await Get<Quotas>().View(_organiser)).Units.Select(static it => it.Id));
+        Assert.Equal(_b.Node, (await Get<Quotas>().View(_organiser, "B")).Units.Single().Id);
+    }
+
+    [Fact]
     public async Task A_quota_is_set_from_above_and_changes_from_the_next_year()
     {
         Assert.Equal(Rulebook.NotFound, await Get<Quotas>().Set(_a, new SetQuota(NewId, _a.Node, 0, Today.Year, 0, "自己")));

@@ -2,8 +2,10 @@ using Dapper;
 using Grains.Activities;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Text;
 using Grains.Time;
 using Storage;
+using Storage.Queries;
 
 namespace Grains.Volunteering;
 
@@ -23,7 +25,8 @@ public sealed record SetQuota(string? RequestId, string? Node, long Version, int
 public sealed record SetStintPolicy(string? RequestId, long Version, int Year, int Minutes, string? Source);
 
 /// <param name="Quotas">Every version, of the nodes that the reader has a post at or above.</param>
-public sealed record QuotasView(int Year, IReadOnlyList<VolunteerQuota> Quotas, StintPolicy Policy, bool SetsQuotas, bool SetsPolicy);
+/// <param name="Units">The first of those for which the reader can set one, among the names that were searched for.</param>
+public sealed record QuotasView(int Year, IReadOnlyList<VolunteerQuota> Quotas, StintPolicy Policy, IReadOnlyList<HostUnit> Units, bool SetsPolicy);
 
 /// <summary>Keeps every version of the quotas and of a stint's least length, and works out what somebody owes.</summary>
 public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock) : IFeature
@@ -36,15 +39,15 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
     public async Task<StintPolicy> PolicyOf(int year) =>
         await database.First<StintPolicy>($"select * from volunteer_policy where year <= {year} order by version desc limit 1") ?? Default;
 
-    public async Task<QuotasView> View(Actor by) => new(
+    public async Task<QuotasView> View(Actor by, string? word = null) => new(
         calendar.DateOf(clock.Now()).Year,
         await database.Query<VolunteerQuota>($"select q.*, n.name from volunteer_quota q join node n on n.id = q.node where n.dissolved_at is null and {Hosts.Organised(by)} order by n.path, q.version"),
-        await PolicyOf(int.MaxValue), Desks.DeskScope.NodesOf(by).Length > 0, Rights.AskPolicy(by) is null);
+        await PolicyOf(int.MaxValue), await Units(by, word), Rights.AskPolicy(by) is null);
 
     /// <summary>The level above sets it. A quota changes from the next year; only where there is none yet may it begin with this one.</summary>
     public Task<Refusal?> Set(Actor by, SetQuota asked) => commands.Run(by.Member, asked.RequestId, $"quota {asked.Node} {asked.Version}", async now =>
     {
-        if (await organisation.Node(asked.Node ?? "", default) is not { } node
+        if (await organisation.Node(asked.Node ?? "", default) is not { Kind: not NodeKind.Group } node
             || (Rights.IsRoot(node.Path) ? Rights.AskPersonnel(by, node.Path) : Rights.AskSuperior(by, node.Path)) is not null)
         {
             return Rulebook.NotFound;
@@ -82,6 +85,17 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
         var months = homes.SelectMany(home => ends.Where(end => home.Since < end && !(home.Until < end)).Select(_ => (home.Member, Quota: QuotaOf(home.Path, quotas) ?? 0)))
             .ToLookup(static it => it.Member, static it => it.Quota);
         return members.ToDictionary(static it => it, it => (months[it].Sum() / 12, months[it].Count(static quota => quota > 0)));
+    }
+
+    /// <summary>A group has its branch's quota, else a branch could set its own by way of its groups.</summary>
+    private Task<IReadOnlyList<HostUnit>> Units(Actor by, string? word)
+    {
+        string[] posts = [.. by.Offices.Where(it => Rights.AskPersonnel(by, it.Path) is null).Select(static it => it.Node)];
+        return database.Query<HostUnit>($"""
+            select n.id, n.name from node n where n.dissolved_at is null and n.kind <> 'Group' and lower(n.name) like {Like.Holding(PlainText.Clean(word))} escape '!' and exists (
+                select 1 from node above where above.id in {posts} and substr(n.path, 1, length(above.path)) = above.path and (n.id <> above.id or n.parent is null))
+            order by length(n.path), n.name, n.id limit {Hosts.Found}
+            """);
     }
 
     private async Task<Dictionary<string, int>> InForce(int year) =>

@@ -32,7 +32,7 @@ public sealed class VolunteeringRoutes : IRoutes
             return await Note(branches.Where(static it => it.People?.Length > 0).Select(static it => it.Node), VolunteeringActions.ShortLook, by, looks)
                 ?? Answers.Ok(new ShortfallView(branches));
         });
-        all.MapGet("/quotas", async (Acting by, Quotas quotas) => Answers.Ok(await quotas.View(by)));
+        all.MapGet("/quotas", async (string? q, Acting by, Quotas quotas) => Answers.Ok(await quotas.View(by, q)));
         all.MapPost("/quotas", async (SetQuota asked, Acting by, Quotas quotas) => Answers.Done(await quotas.Set(by, asked)));
         all.MapPost("/policy", async (SetStintPolicy asked, Acting by, Quotas quotas) => Answers.Done(await quotas.Set(by, asked)));
     }

@@ -13,7 +13,7 @@ const { t } = useFormat()
 const { data, load } = useLoaded(() => get('/api/volunteering/quotas'))
 const [editing, unit] = [ref<'quota' | 'policy'>(), ref<Choice[]>([])]
 const form = reactive({ stints: 2, hours: 2, later: 1, source: '' })
-const find = async (q?: string) => (await get('/api/activities/units', { q })).units
+const find = async (q?: string) => (await get('/api/volunteering/quotas', { q })).units
 
 async function save(requestId: string) {
   const { year, quotas, policy } = data.value!
@@ -55,7 +55,7 @@ async function save(requestId: string) {
     </p>
     <p class="row">
       <button
-        v-if="data.setsQuotas"
+        v-if="data.units.length"
         type="button"
         class="button slim"
         data-testid="quota-set"
