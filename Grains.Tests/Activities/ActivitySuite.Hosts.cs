@@ -34,6 +34,15 @@ public abstract partial class ActivitySuite
     }
 
     [Fact]
+    public async Task An_organiser_who_declines_for_a_unit_is_named()
+    {
+        var id = await SeekAsync(HostingWay.Rota);
+        Assert.Null(await Get<HostSearch>().Decline(_organiser, id, new DeclineHosting(NewId, _a.Node, "没有回音")));
+        Assert.Null(await Get<HostSearch>().Decline(_b, id, new DeclineHosting(NewId, _b.Node, "正在搬家")));
+        Assert.Equal([_organiser.Name, null, null], (await ViewAsync(id)).Hosts.Select(static it => it.EnteredBy));
+    }
+
+    [Fact]
     public async Task If_nobody_bids_the_rota_decides()
     {
         var id = await SeekAsync(HostingWay.Bid);

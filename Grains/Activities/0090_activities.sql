@@ -58,6 +58,8 @@ create table activity_host (
     state ctext not null,
     by_rota bigint not null,
     reason ctext not null default '',
+    -- The organiser who declined for the unit; null where it did so itself.
+    entered_by ctext,
     at bigint not null,
     primary key (activity, node)
 );

@@ -48,7 +48,7 @@ public sealed record UnitRequest(string? RequestId, string? Unit);
 public sealed record HostUnit(string Id, string Name);
 
 [method: ExplicitConstructor]
-public sealed record ActivityHost(string Node, string Name, HostState State, string Reason);
+public sealed record ActivityHost(string Node, string Name, HostState State, string Reason, string? EnteredBy);
 
 [method: ExplicitConstructor]
 internal sealed record ActivityRow(

@@ -18,8 +18,10 @@ public sealed class ActivityStore(HubDatabase database) : IFeature
         where {which} order by a.starts_at * {(latestFirst ? -1 : 1)}, a.id limit {most}
         """);
 
-    internal Task<IReadOnlyList<ActivityHost>> HostsOf(string id) => database.Query<ActivityHost>(
-        $"select h.node, n.name, h.state, h.reason from activity_host h join node n on n.id = h.node where h.activity = {id} order by h.at, n.name, n.id");
+    internal Task<IReadOnlyList<ActivityHost>> HostsOf(string id) => database.Query<ActivityHost>($"""
+        select h.node, n.name, h.state, h.reason, m.name as entered_by from activity_host h join node n on n.id = h.node left join member m on m.id = h.entered_by
+        where h.activity = {id} order by h.at, n.name, n.id
+        """);
 
     /// <summary>The unit in whose name the person hosts it; null where there is none.</summary>
     internal async Task<string?> HostedBy(Actor by, ActivityRow row) =>

@@ -61,7 +61,7 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
     });
 
     /// <summary>
-    /// A unit declines or backs out; the organisers do so for one that does not answer. That is no turn, so on the rota it stays
+    /// A unit declines or backs out; the organisers do so, under their own name, for one that does not answer. That is no turn, so on the rota it stays
     /// first in line, and the next one is asked. In any other way the organisers choose anew. Who has signed up keeps the place.
     /// </summary>
     public Task<Refusal?> Decline(Actor by, string id, DeclineHosting asked) => commands.Run(by.Member, asked.RequestId, $"decline {id} {asked.Unit}", async now =>
@@ -81,7 +81,10 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
 
         var next = row.Way == HostingWay.Rota ? await AskNext(row, [.. all.Select(static it => it.Node)], now) : null;
         return new Changes().TellDesk(host.Node).Audit(ActivityActions.Decline, host.Node, id)
-            .Must($"update activity_host set state = {HostState.Declined}, reason = {reason} where activity = {id} and node = {host.Node} and state = {host.State}")
+            .Must($"""
+                update activity_host set state = {HostState.Declined}, reason = {reason}, entered_by = {(Hosts.ActsFor(by, host.Node) ? null : by.Member)}
+                where activity = {id} and node = {host.Node} and state = {host.State}
+                """)
             .Then(next is not null ? row.Becomes(ActivityState.Seeking).Then(next)
                 : Back(row).Then(await notices.Send(ActivityNews.HostLeft, row, Hosts.Officers($"{row.Node}"), now, reason!)));
     });

@@ -46,9 +46,10 @@ function decline({ node: unit, name }: ActivityHost) {
         <p class="spread">
           {{ it.name }}
           <span class="tag" :class="{ pine: it.state === 'agreed' }">{{
-            t(`activity.hostStates.${it.state}`)
+            t(it.enteredBy ? 'activity.passedOver' : `activity.hostStates.${it.state}`)
           }}</span>
         </p>
+        <p v-if="it.enteredBy" class="small quiet">{{ t('activity.enteredBy', { name: it.enteredBy }) }}</p>
         <p v-if="it.reason" class="small quiet">{{ t('activity.because', { why: it.reason }) }}</p>
         <p v-if="declines(it)" class="row">
           <button

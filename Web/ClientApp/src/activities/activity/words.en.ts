@@ -48,6 +48,8 @@ export default {
   agree: 'Agree to host',
   decline: 'Decline',
   backOut: 'Back out',
+  passedOver: 'Passed over',
+  enteredBy: 'Entered by {name} for the organisers, not by the unit',
   passOver: 'Decline for them',
   declineAs: '{name} will not host it',
   staysFirst: 'The next unit is asked. This one stays first in line.',

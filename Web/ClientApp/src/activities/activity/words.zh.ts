@@ -48,6 +48,8 @@ export default {
   agree: '同意承办',
   decline: '这次不办',
   backOut: '退出承办',
+  passedOver: '已跳过',
+  enteredBy: '由组织方{name}代填，不是该单位的答复',
   passOver: '代为谢绝',
   declineAs: '{name}这次不办',
   staysFirst: '这次由下一个单位承办，本单位下次仍排第一。',
