@@ -43,13 +43,23 @@ public abstract partial class ActivitySuite
 
         Assert.Equal(Rulebook.ProjectReport, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
         Assert.Null(await ReportAsync(id));
-        Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(36), hour: 23));
+        Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(30)));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(36), hour: 23));
         Assert.Equal(ProjectState.Free, await StateOnAsync(id, monday.AddDays(37)));
         Assert.Equal(
             [ProjectEntryKind.Freed, ProjectEntryKind.Asked, ProjectEntryKind.Progress, ProjectEntryKind.Asked, ProjectEntryKind.Claimed],
             (await ProjectAsync(id)).Entries.Select(static it => it.Kind));
         Assert.True(await Get<ProjectQueries>().Shows(_member, id, (await ProjectAsync(id)).Entries[2].Pictures.Single()));
+    }
+
+    [Fact]
+    public async Task After_an_outage_over_both_dates_the_5_days_count_from_the_asking()
+    {
+        var (id, monday) = (await OfferAsync(), Today);
+        Assert.Null(await ClaimAsync(_a, id));
+        Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(28), hour: 10));
+        Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(35), hour: 23));
+        Assert.Equal(ProjectState.Free, await StateOnAsync(id, monday.AddDays(36)));
     }
 
     [Fact]

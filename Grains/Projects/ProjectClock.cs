@@ -10,13 +10,14 @@ public sealed class ProjectClock(CommandRunner commands, HubDatabase database, P
 {
     private const int QuietDays = 10;
     private const int GraceDays = 5;
+    private static readonly TimeSpan Night = TimeSpan.FromHours(7);
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var row in await projects.Read($"p.due_at <= {now}"))
         {
-            // A step is asked for when its day begins, other projects when the tenth day has ended.
-            var asked = row.Step is null ? row.DueAt!.Value.AddMilliseconds(-1) : row.DueAt!.Value;
+            // The days count from the asking, however late that is. Asked in the night after the tenth day, the unit has all of the next one.
+            var asked = row.Step is null && now - row.DueAt < Night ? row.DueAt!.Value.AddMilliseconds(-1) : now;
             await commands.Run(
                 row.State == ProjectState.Running
                     ? row.Becomes(ProjectState.Asked, ProjectEntryKind.Asked, "", now, workingDays.EndOf(asked, GraceDays), row.Step).Then(await Tell(row, ActivityNews.ProgressAsked, now))
