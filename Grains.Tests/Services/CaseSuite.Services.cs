@@ -98,6 +98,23 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task Approval_takes_a_yes_except_for_what_the_organisation_grants_by_itself()
+    {
+        var (id, bodies) = await BrokerPermitAsync();
+        Assert.Null(await DropAsync(id, bodies[0]) ?? await DropAsync(id, bodies[1]) ?? await DropAsync(id, bodies[2]));
+        Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
+        Assert.Equal(Rulebook.PartsDisagree, await ApproveUnaskedAsync(AgencyKind.Agency));
+        Assert.Null(await ApproveUnaskedAsync(AgencyKind.Desk));
+
+        async Task<Refusal?> ApproveUnaskedAsync(AgencyKind kind)
+        {
+            var filed = IdOf(await Get<ServiceRequests>().File(_member, Asking(await OfferAsync(await ListAsync($"{kind}", kind), "登记"))));
+            Assert.Null(await StepAsync(_above, filed, CaseStep.Accept, null, null));
+            return await DecideAsync(filed);
+        }
+    }
+
+    [Fact]
     public async Task A_request_has_up_to_16_parts_and_their_answers_at_once_are_all_kept()
     {
         var (id, bodies) = await BrokerPermitAsync();

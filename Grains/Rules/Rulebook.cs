@@ -746,7 +746,7 @@ public static class Rulebook
     public static readonly Refusal PartCall = new("part.call", "请填写是谁、什么时候答复的。时间不能晚于现在，也不能早于申请或该部门上一次答复。", "Say who answered and when. That cannot be in the future, or before the request or the agency's last answer.", 400);
     public static readonly Refusal PartRefused = new("part.refused", "「不同意」只能由该部门改为同意。", "A no is lifted only by a yes from the same agency.");
     public static readonly Refusal PartAnswered = new("part.answered", "只能撤下还没有答复的部门。「不同意」只能由该部门改为同意。", "Only a part without an answer can be dropped. A no is lifted only by a yes from the same agency.");
-    public static readonly Refusal PartsDisagree = new("part.not-all-yes", "每个部门都同意后，才能答复「同意」。没有答复的部门可以写明理由后撤下。", "You can approve only when every agency has said yes. One that has not answered can be dropped, with a reason.");
+    public static readonly Refusal PartsDisagree = new("part.not-all-yes", "至少问过一个部门，且每个部门都同意后，才能答复「同意」。没有答复的部门可以写明理由后撤下。", "You can approve only when at least one agency was asked and every one has said yes. One that has not answered can be dropped, with a reason.");
 
     // Mediation, the forum and secretaries who help each other
     public static readonly Refusal CasePromise = new("case.promise", "请写明哪天前办好，最晚在一年以内。已办结的事不能再定期限。", "Say by which day it will be done, within a year. A closed case gets no new date.", 400);

@@ -45,7 +45,7 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
             file.Answers is [var first, ..] ? Math.Max(0, days.Between(file.Row.FiledAt, first.At) - file.Row.PausedDays) : null,
             agencies is null ? null : new BrokerView(
                 agencies, [.. AgencyDirectory.Lines(request.Usual).Intersect(agencies.Select(static it => it.Id))],
-                [.. file.Parties.Where(it => Parts.MayDrop(file, it)).Select(static it => it.Side)], Parts.AllAgree(file)));
+                [.. file.Parties.Where(it => Parts.MayDrop(file, it)).Select(static it => it.Side)], await Parts.AllAgree(file, database)));
     }
 
     /// <summary>An agency that has answered is asked anew. One that is being waited for keeps its clock.</summary>

@@ -1,5 +1,7 @@
+using Grains.Agencies;
 using Grains.Cases;
 using Grains.Rules;
+using Storage;
 
 namespace Grains.Services;
 
@@ -18,7 +20,13 @@ public static class Parts
     public static IEnumerable<CaseParty> Counted(CaseFile file) => file.Parties.Where(it => it.Role == PartyRole.Consulted && it.Outcome != Dropped
         && !(it.Outcome == NotOurs && file.Entries.Skip(Answers(file, it).Last().Entry.Seq).Any(static later => later.Step == CaseStep.Assign)));
 
-    public static bool AllAgree(CaseFile file) => Counted(file).All(static it => it.Outcome is Yes or YesIf);
+    /// <summary>It takes at least one yes, except for what the organisation grants by itself and has asked nobody about.</summary>
+    public static async Task<bool> AllAgree(CaseFile file, HubDatabase database) => file.Parties.Any(static it => it.Role == PartyRole.Consulted)
+        ? Counted(file).Any() && Counted(file).All(static it => it.Outcome is Yes or YesIf)
+        : await database.First<string>($"""
+            select r.file from service_request r join agency_service s on s.id = r.service join agency a on a.id = s.agency
+            where r.file = {file.Id} and a.kind <> {AgencyKind.Agency} and s.partners = ''
+            """) is not null;
 
     /// <summary>Asking an agency again does not make its part one that it never answered.</summary>
     public static bool MayDrop(CaseFile file, CaseParty part) => Counted(file).Contains(part) && !Answers(file, part).Any(static it => it.Outcome is Yes or YesIf or No);

@@ -1,11 +1,12 @@
 using Grains.Cases;
 using Grains.Rules;
 using Grains.Text;
+using Storage;
 
 namespace Grains.Services;
 
 /// <summary>办事 as a kind of case: agencies answer its parts, and the one answer follows from theirs.</summary>
-public sealed class ServiceKind : IFeature, ICaseKind
+public sealed class ServiceKind(HubDatabase database) : IFeature, ICaseKind
 {
     public const string Approved = "approved";
     public const string Refused = "refused";
@@ -14,21 +15,21 @@ public sealed class ServiceKind : IFeature, ICaseKind
 
     public CaseTerms Terms { get; } = new(Rights.CommitteeRoles) { Outcomes = [Approved, Refused, "informed"] };
 
-    public Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(taken switch
+    public async Task<Changes> After(CaseStep taken, CaseFile file) => taken switch
     {
-        CaseStep.Answer => Quote(file),
+        CaseStep.Answer => await Quote(file),
         CaseStep.Write when file.AtDesk && file.Party(file.Entries[^1].Readers) is { Role: PartyRole.Consulted } => AskUnnamed(file, file.Entries[^1].Text),
         _ => null,
-    } ?? new Changes());
+    } ?? new Changes();
 
     /// <summary>What is written for an agency is often copied from the request, and may still have the name in it.</summary>
     internal static Refusal? AskUnnamed(CaseFile file, string text) =>
         file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && Folded.Names(text, filer.Name) ? Rulebook.PartNamed : null;
 
-    private static Refusal? Quote(CaseFile file)
+    private async Task<Refusal?> Quote(CaseFile file)
     {
         var outcome = file.Answers[^1].Outcome;
-        if (outcome == Approved && !Parts.AllAgree(file))
+        if (outcome == Approved && !await Parts.AllAgree(file, database))
         {
             return Rulebook.PartsDisagree;
         }
