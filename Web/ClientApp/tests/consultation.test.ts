@@ -9,7 +9,7 @@ import { urgency, waitText } from '@/member/ask/wait'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import { serverNow } from '@/shared/live/clock'
 import * as api from '@/shared/api/consultations'
-import { byWait, mayAnswer, merge, useConsultations } from '@/shared/stores/consultations'
+import { byWait, hasReply, mayAnswer, merge, useConsultations } from '@/shared/stores/consultations'
 import { useSession } from '@/shared/stores/session'
 import { random } from './server'
 
@@ -124,6 +124,15 @@ describe('QuestionRow', () => {
     const hostile = row(thread({ subject: '<img src=x onerror=alert(1)>' }))
     expect(hostile.find('img').exists()).toBe(false)
     expect(hostile.text()).toContain('onerror')
+  })
+})
+
+describe('a new reply', () => {
+  it('is not announced when an officer has only taken the question', () => {
+    const taken = thread({ state: 'taken', head: 3, waitingSince: 1 })
+    expect(hasReply(taken)).toBe(false)
+    expect(hasReply({ ...taken, firstReplyAt: 1 })).toBe(false)
+    expect(hasReply({ ...taken, firstReplyAt: 2, waitingSince: undefined })).toBe(true)
   })
 })
 

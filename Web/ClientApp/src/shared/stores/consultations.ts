@@ -32,6 +32,9 @@ export function merge(list: Consultation[], next: Consultation): Consultation[] 
   return [next, ...list.filter((it) => it.id !== next.id)]
 }
 
+/** Taking a question is news, but no reply: only an officer's message ends the wait. */
+export const hasReply = (it: Consultation) => it.head > it.read && !!it.firstReplyAt && !it.waitingSince
+
 /** My questions, and the waiting list of the desks at which I answer: read once a connection, then kept by pushes. */
 export const useConsultations = defineStore('consultations', () => {
   const live = useLive()
@@ -44,7 +47,7 @@ export const useConsultations = defineStore('consultations', () => {
     () => session.me?.offices.some((it) => it.node.startsWith('b-') && mayAnswer(it.role)) ?? false,
   )
   const unread = computed(
-    () => own.value?.consultations.filter((it) => it.head > it.read && !it.moved).length ?? 0,
+    () => own.value?.consultations.filter((it) => hasReply(it) && !it.moved).length ?? 0,
   )
   /** What waits for me: what nobody has in hand, and what I have. */
   const waiting = computed(
