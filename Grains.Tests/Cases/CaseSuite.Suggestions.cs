@@ -54,6 +54,16 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task A_merged_suggestion_names_its_author()
+    {
+        var earlier = await SuggestAsync(_member, "站点门口装一个充电柜");
+        MoveTo(10, 9);
+        var later = await SuggestAsync((await PeopleAsync(("陈一", _branch, null)))[0], "站点门口装两个充电柜");
+        Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));
+        Assert.Equal("陈一：站点门口装两个充电柜", (await ViewAsync(earlier)).Entries.Single(static it => it.Word == "merged").Text);
+    }
+
+    [Fact]
     public async Task Similar_suggestions_are_shown_within_their_organisation_and_merging_keeps_authors_and_followers()
     {
         var people = await PeopleAsync(("陈一", _branch, null), ("陈二", _branch, null), ("陈三", _committee, null));

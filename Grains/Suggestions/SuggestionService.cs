@@ -64,9 +64,10 @@ public sealed class SuggestionService(CommandRunner commands, CaseService cases,
             }
         }
 
-        foreach (var entry in later.Noted("merged").Prepend(later.Entries[0]))
+        // The line is the officer's, so its text says whose words these are.
+        foreach (var text in later.Noted("merged").Select(static it => it.Text).Prepend($"{later.Entries[0].AuthorName}：{later.Entries[0].Text}"))
         {
-            earlier.Note("merged", Readers.All, entry.Text);
+            earlier.Note("merged", Readers.All, text);
         }
 
         later.Close(CaseEnding.Merged);
