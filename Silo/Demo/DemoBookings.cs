@@ -58,7 +58,7 @@ internal sealed class DemoBookings(RosterPlan roster, RosterMember member, DateT
         }
 
         void Venue(string id, VenueKind kind, string name, string address, int seats, double latitude, double longitude) => _changes.Then(VenueService.Insert(
-            id, _node, new VenuePlan(kind, name, address, "", seats, 9 * 60, 21 * 60, true, true, new Coordinates(CoordinateSystem.Wgs84, latitude, longitude))));
+            id, _node, new VenuePlan(kind, name, address, kind == VenueKind.Centre ? "010-5555 0100" : "", seats, 9 * 60, 21 * 60, true, true, new Coordinates(CoordinateSystem.Wgs84, latitude, longitude))));
 
         void Book(string id, string unit, string purpose, DateTimeOffset? heldUntil, params int[] inDays) => _changes.Then(VenueBookings.Insert(
             id, "vn-demo", unit, unit == member.Node ? member.Id : roster.Members.First(it => it.Node == unit).Id, purpose,
