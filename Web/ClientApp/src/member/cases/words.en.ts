@@ -35,6 +35,7 @@ const words: typeof zh = {
   },
   late: 'Overdue',
   yours: 'Your turn',
+  filedAt: 'Filed {t}',
   with: 'With {name}',
   next: {
     filed: '{who}; to be taken up by {day}',
@@ -66,6 +67,7 @@ const words: typeof zh = {
     accepted: 'Version {n}. Accepted by: {names}.',
   },
   thread: 'History',
+  closedBy: 'closed the case ({how})',
   closedAs: 'Closed: {how}',
   did: {
     file: 'filed the case',

@@ -27,6 +27,7 @@ export default {
   },
   late: '已逾期',
   yours: '该你了',
+  filedAt: '{t} 提交',
   with: '{name}在办',
   next: {
     filed: '{who}，{day}前处理',
@@ -55,6 +56,7 @@ export default {
   },
   accord: { open: '第 {n} 版，还没有人确认。', accepted: '第 {n} 版，已确认：{names}。' },
   thread: '经过',
+  closedBy: '办结：{how}',
   closedAs: '办结：{how}',
   did: {
     file: '提出',

@@ -61,6 +61,7 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
           :summary="it"
           :to="`/org/cases/${it.id}`"
           :current="it.id === id"
+          dated
         />
       </ol>
       <button v-if="next" type="button" class="button" @click="list.more">{{ t('cases.desk.more') }}</button>
