@@ -17,7 +17,7 @@ import ColumnRow from '@/member/study/ColumnRow.vue'
 import { ProseText } from '@/member/study/ProseText'
 import { COLUMNS, columnsOfToday, isReminding } from '@/member/study/columns'
 import { blocksOf, spokenOf } from '@/member/study/prose'
-import { arrive, branches, merge } from '@/member/study/useReflections'
+import { arrive, branches, merge, reread } from '@/member/study/useReflections'
 import { difference } from '@/officer/study/difference'
 
 beforeAll(async () => {
@@ -269,6 +269,11 @@ describe('a thread', () => {
       [3, '', 0],
       [1, '2@1 4@2 5@1', 0],
     ])
+  })
+  it('counts an answer once that is read about before it is pushed', () => {
+    const known = [one(1, undefined, 1, 1), one(2, 1)]
+    const after = reread(known, [one(1, undefined, 1, 2), one(2, 1)])
+    expect(read(arrive(after, [one(3, 1)]))).toEqual([[1, '2@1 3@1', 0]])
   })
   it('knows how many answers have not been read, also when new ones come', () => {
     const known = [one(1, undefined, 1, 7), one(2, 1)]

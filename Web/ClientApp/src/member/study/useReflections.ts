@@ -36,6 +36,15 @@ export function arrive(known: ReflectionView[], changed: ReflectionView[]): Refl
   )
 }
 
+/** As {@link merge}, for what is read beside the pushes. They count every new answer, so it must not be counted here too. */
+export function reread(known: ReflectionView[], read: ReflectionView[]): ReflectionView[] {
+  const counts = new Map(known.map((it) => [it.seq, it.answers]))
+  return merge(
+    known,
+    read.map((it) => ({ ...it, answers: counts.get(it.seq) ?? it.answers })),
+  )
+}
+
 /** The newest branch first; an answer stands below what it answers, the oldest first. */
 export function branches(items: ReflectionView[]): Branch[] {
   const below = new Map<number, ReflectionView[]>()
@@ -69,14 +78,14 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
   /** Up to which answer each branch has been read without a gap. */
   const reached = new Map<number, number>()
 
-  async function read(parts: { before?: number; root?: number; after?: number } = {}) {
+  async function read(parts: { before?: number; root?: number; after?: number } = {}, put = merge) {
     try {
       const page = await get(isTopic(id) ? '/api/topics/{id}/replies' : '/api/study/items/{id}/reflections', {
         id,
         ...parts,
       })
       if (!parts.root && (parts.before || !items.value)) more.value = page.more
-      items.value = merge(items.value ?? [], page.items)
+      items.value = put(items.value ?? [], page.items)
       for (const it of page.items) reached.set(it.root, Math.max(reached.get(it.root) ?? 0, it.seq))
       for (const it of page.own) own.value.set(it.seq, it)
       officer.value = page.officer
@@ -113,7 +122,7 @@ export function useReflections(id: string, isRead: () => boolean, start?: number
     posted.value = undefined
     const { seq, worth } = await command(live.connection, method, id, ...args)
     if (seq && worth) own.value.set(seq, (posted.value = { seq, worth, appealed: false }))
-    await (from.value ? newest() : read())
+    await (from.value ? newest() : read({}, reread))
   }
   // On a live connection, onUp loads at once.
   if (live.connection.status !== 'live') onMounted(load)
