@@ -36,6 +36,13 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task An_appeal_that_comes_without_a_subject_says_what_it_is_against()
+    {
+        var id = await AppealDismissalAsync();
+        Assert.Equal("对机关的决定不服", (await ViewAsync(id, _deputy)).Summary.Subject);
+    }
+
+    [Fact]
     public async Task A_secretarys_audit_shows_nothing_of_a_members_appeal_against_that_secretary()
     {
         var (below, atRoot) = (await AppealAsync(DecisionKind.Sanction), await AppealAsync(DecisionKind.Sanction, _root));

@@ -137,7 +137,7 @@ public sealed class AppealService(
         var barred = (body.Parent is null ? [] : committee.Select(static it => it.Member)).Append(explainer).OfType<string>()
             .Union(decision.TookPart.Intersect(posts.Select(static it => it.Member))).Where(it => it != by.Member);
         var limit = decision.Kind == DecisionKind.Sanction ? ForSanctions : await limits.Of(CaseLimit.Appeal, now);
-        var subject = asked.Subject ?? (decision.Id.Length > 0 ? body.Name : "");
+        var subject = asked.Subject ?? (decision.Id.Length > 0 ? $"对{body.Name}的决定不服" : "");
         return (body, explainer, new NewCase(CaseKind.Appeal, body.Parent ?? body.Id, limit, subject, asked.Text ?? "", [CaseParty.Of(by), .. barred.Select(CaseParty.Barred)])
         {
             Names = asked.Typed?.Names ?? "",
