@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using Grains.Absences;
 using Grains.Activities;
+using Grains.Agencies;
 using Grains.Appeals;
 using Grains.Appointments;
 using Grains.Assessments;
@@ -45,6 +46,7 @@ using Grains.Rotas;
 using Grains.Rules;
 using Grains.SecretaryFiles;
 using Grains.Selections;
+using Grains.Services;
 using Grains.Settings;
 using Grains.Study;
 using Grains.Study.Platforms;
@@ -270,6 +272,16 @@ public sealed class RightsMatrixTests
         .. Of("who acts for the directory's node", typeof(SetRota)),
         .. Of("the agency's contact, or who acts for the directory's node", typeof(DutyCaller), typeof(AddDutyDay), typeof(SwapDuty), typeof(EnterNoShow)),
         .. Of("anybody at or below the directory's node", typeof(BookSlot), typeof(WaitForSlot)),
+        .. Of("the committee of the directory's node", typeof(AddAgency), typeof(ChangeAgency), typeof(SetAgencyContact), typeof(SetAgencyService)),
+        .. Of("the committee of the directory's node", "AgencyService.Link", "Pools.Settle"),
+        .. Of("anybody with an account; for a visitor or a unit, a member of a committee", typeof(FileServiceRequest)),
+        .. Of("the broker of the request", typeof(SendParts), typeof(DropPart), typeof(EnterPartAnswer)),
+        .. Of("the contact of the agency that has the part", typeof(AnswerPart)),
+        .. Of("the filer of the request", typeof(NameFiler)),
+        .. Of("the member who asked", typeof(ChooseAfterWait), typeof(GoOnAsRequest)),
+        .. Of("an officer of the question's desk", typeof(ReferToServices)),
+        .. Of("the root's secretary", typeof(SetDeskHours)),
+        .. Of("the desk's secretary and deputies", typeof(SetDeskRota)),
         .. Of("whose appointment it is", typeof(TickPapers), typeof(DisputeNoShow)),
         .. Of("one's own", typeof(AskDues)),
         .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
