@@ -19,7 +19,10 @@ const print = () => window.print()
         {{ t('volunteering.certificate.print') }}
       </button>
     </p>
-    <Pending v-if="!data" :refusal="refusal" @retry="load" />
+    <template v-if="!data">
+      <h1>{{ t('volunteering.certificate.title') }}</h1>
+      <Pending :refusal="refusal" @retry="load" />
+    </template>
     <article v-else class="card main stack" data-testid="stint-certificate">
       <h1>{{ t('volunteering.certificate.title') }}</h1>
       <p>

@@ -78,7 +78,7 @@ const words: typeof zh = {
   },
   refer: 'Suggest the service desk',
   convert: 'Make it a request',
-  lateBelow: '{n} question below you is overdue. | {n} questions below you are overdue.',
+  lateBelow: 'Overdue questions below you: {n}',
   unanswered: {
     lead: '{h} hours have passed without a reply. You can wait, or also ask the committee above.',
     waiting: 'You chose to wait. You can still ask the committee above.',

@@ -30,11 +30,13 @@ async function save(requestId: string) {
 
 <template>
   <div class="page narrow stack">
-    <h1>{{ t('ask.duty.title') }}</h1>
+    <header class="stack">
+      <h1>{{ t('ask.duty.title') }}</h1>
+      <p class="quiet">{{ t('ask.duty.lead') }}</p>
+    </header>
     <StateBlock v-if="refusal" class="card" :refusal="refusal" retry @retry="load" />
     <Loading v-else-if="!data" :rows="4" />
     <template v-else>
-      <p class="quiet">{{ t('ask.duty.lead') }}</p>
       <section v-for="desk in data.desks" :key="desk.node" class="card stack" data-testid="desk-rota">
         <div class="spread">
           <h2>{{ desk.nodeName }}</h2>
