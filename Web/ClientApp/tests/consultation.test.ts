@@ -146,12 +146,12 @@ describe('the lists of a desk', () => {
     } as never
     const lists = useConsultations()
     vi.spyOn(api, 'readOwn').mockResolvedValue({ limitSeconds: 60, consultations: [] })
-    let answer!: (it: { limitSeconds: number; consultations: Consultation[] }) => void
+    let answer!: (it: Awaited<ReturnType<typeof api.readDesk>>) => void
     vi.spyOn(api, 'readDesk').mockReturnValue(new Promise((resolve) => (answer = resolve)))
     const loaded = lists.load()
     await vi.waitFor(() => expect(api.readDesk).toHaveBeenCalled())
     lists.put(thread({ id: 'q-7', waitingSince: 1 }))
-    answer({ limitSeconds: 60, consultations: [] })
+    answer({ limitSeconds: 60, consultations: [], lateBelow: 0 })
     await loaded
     expect(lists.desk?.map((it) => it.id)).toEqual(['q-7'])
     vi.restoreAllMocks()

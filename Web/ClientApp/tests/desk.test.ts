@@ -7,6 +7,7 @@ import { i18n, useLocale, useWords } from '@/shared/i18n'
 import Matter from '@/officer/org/Matter.vue'
 import Org from '@/officer/org/Org.vue'
 import { useDesk } from '@/shared/stores/desk'
+import { serverNow } from '@/shared/live/clock'
 import { useSession } from '@/shared/stores/session'
 
 const DAY = 86_400_000
@@ -114,7 +115,7 @@ describe('the desk', () => {
   it('reads itself again as a deadline passes, and only then', async () => {
     vi.useFakeTimers()
     onTestFinished(() => void vi.useRealTimers())
-    const { desk } = open([{ ...linesOf('b-1')[0]!, due: Date.now() + 5_500 }], ['b-1'])
+    const { desk } = open([{ ...linesOf('b-1')[0]!, due: serverNow() + 5_500 }], ['b-1'])
     const load = vi.spyOn(desk, 'load')
     await vi.advanceTimersByTimeAsync(5_000)
     expect(load).not.toHaveBeenCalled()

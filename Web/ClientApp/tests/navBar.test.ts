@@ -48,7 +48,7 @@ describe('an officer', () => {
 
 describe('a post that makes nobody an officer', () => {
   it.each([
-    ['operations', ['/org/meetings', '/org/meetings', '/org/volunteering']],
+    ['operations', ['/org/meetings', '/org/meetings', '/org/volunteering', '/org/rota']],
     ['finance', ['/org/dues', '/org/dues', '/org/funds']],
     ['publicist', ['/org/lessons', '/org/study']],
   ])('offers %s its own pages and no others', (role, own) => {

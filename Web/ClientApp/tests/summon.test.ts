@@ -6,7 +6,7 @@ import Summon from '@/officer/summon/Summon.vue'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 
 const replace = vi.fn()
-vi.mock('vue-router', () => ({ useRouter: () => ({ replace }) }))
+vi.mock('vue-router', () => ({ useRouter: () => ({ replace }), useRoute: () => ({ query: {} }) }))
 beforeAll(async () => {
   await useLocale('zh')
   await useWords(['summon', 'agenda'])

@@ -15,7 +15,9 @@ let timer: ReturnType<typeof setInterval> | undefined
 /** A shared clock that ticks each second while some screen looks at it. */
 export function useNow(): Ref<number> {
   now.value = serverNow()
-  if (users++ === 0) timer = setInterval(() => (now.value = serverNow()), 1_000)
+  users++
+  clearInterval(timer)
+  timer = setInterval(() => (now.value = serverNow()), 1_000)
   onUnmounted(() => {
     if (--users === 0) clearInterval(timer)
   })
