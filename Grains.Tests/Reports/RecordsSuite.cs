@@ -69,6 +69,7 @@ public abstract partial class RecordsSuite(GrainsOverStorage hub) : IAsyncLifeti
         var attached = await Get<Catalogue>().Parts(parts.Total.Definition, RowOf(grid), Year, 0);
         Assert.Equal(parts.Parts, attached.Parts);
         Assert.Equal((10, 100), await FigureAsync(grid, "jobTechnology"));
+        Assert.Equal(parts.Parts.Select(static it => it.Node), (await Get<BranchTable>().Below(RowOf(grid), help: false, null)).Items.Select(static it => it.Id));
     }
 
     [Fact]

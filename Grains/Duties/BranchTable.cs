@@ -1,3 +1,4 @@
+using Grains.Assessments;
 using Grains.Coverage;
 using Grains.Districts;
 using Grains.Offices;
@@ -29,9 +30,14 @@ public sealed class BranchTable(
     {
         var now = clock.Now();
         var (year, (missed, unsigned, leaderless, idle, needsHelp)) = (Period.Of(Cycle.Year, calendar.DateOf(now)), await Terms(now, cancellation));
-        var from = await database.First<string>($"select path from node where id = {after ?? ""} and path > {node.Path}", cancellation) ?? node.Path;
-        var page = help
-            ? await districts.Page(node.Path, InNeed, static any => any, new ListMark(from, ""), stretch => Branches(stretch, from, needsHelp, cancellation), Page + 1, cancellation)
+        var last = await database.First<string>($"select path from node where id = {after ?? ""}", cancellation);
+        var from = last ?? node.Path;
+        // An office that has units only on the sector line, such as a grid, sees theirs.
+        var isSector = await database.First<string>($"select id from node where parent = {node.Id} and dissolved_at is null limit 1", cancellation) is null;
+        var page = isSector ? await database.Query<string>($"""
+                select n.id {Schemes.Attached(node.Id)} and n.kind in ('Branch', 'JointBranch') and n.path > {last ?? ""} and ({help} = 0 or {needsHelp}) order by n.path limit {Page + 1}
+                """, cancellation)
+            : help ? await districts.Page(node.Path, InNeed, static any => any, new ListMark(from, ""), stretch => Branches(stretch, from, needsHelp, cancellation), Page + 1, cancellation)
             : await Branches(node.Path, from, $"1 = 1", cancellation);
         string[] shown = [.. page.Take(Page)];
         await books.Settle(shown);
