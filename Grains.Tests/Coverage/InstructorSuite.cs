@@ -150,6 +150,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal([free.Member, free.Member], (await ties.Handovers(it.Root.Path)).SelectMany(static one => one.OfferedTo).Select(static one => one.Member));
         Assert.Equal(2, (await Lines(it, free, MatterKind.Offered)).Length);
         Assert.Equal(2, (await Lines(it, it.Secretary, MatterKind.Handover)).Length);
+        Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
         Assert.Empty(await ties.OfferedTo(far));
         Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
         Assert.Equal(Rulebook.TieOffer, (await it.TieAsync(all[0], busy, by: busy)).Refusal);

@@ -23,7 +23,8 @@ public sealed record RecordVisit(string? RequestId, [Optional] DateOnly? Withdra
 [method: ExplicitConstructor]
 public sealed record Tie(
     string Id, string Enterprise, string EnterpriseName, UnitKind UnitKind, bool Large, [property: JsonIgnore] string EnterprisePath, string Member, string Name,
-    TieKind Kind, string Node, [property: JsonIgnore] string Path, DateTimeOffset Since, bool Held, DateOnly? LastVisit, DateOnly? OwnVisit);
+    TieKind Kind, string Node, [property: JsonIgnore] string Path, DateTimeOffset Since, bool Held, DateOnly? LastVisit, DateOnly? OwnVisit,
+    [property: JsonIgnore] DateTimeOffset? PostEndedAt);
 
 /// <summary>The holder of a post who can look after enterprises, with how many they have by all their posts.</summary>
 /// <param name="Visited">In the running period.</param>

@@ -124,8 +124,8 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
         return
         [
             .. owed.Where(it => !(it.OwnVisit >= round.First)).Select(it => new Matter(MatterKind.Visit, it.Enterprise, it.EnterpriseName, null, ends)),
-            .. offered.Select(static it => new Matter(MatterKind.Offered, it.Tie.Id, it.Tie.EnterpriseName, null, null)),
-            .. kept.ExceptBy(offered.Select(static it => it.Tie.Id), static it => it.Id).Select(static it => new Matter(MatterKind.Handover, it.Id, it.EnterpriseName, null, null)),
+            .. offered.Select(static it => new Matter(MatterKind.Offered, it.Tie.Id, it.Tie.EnterpriseName, it.Tie.PostEndedAt, null)),
+            .. kept.ExceptBy(offered.Select(static it => it.Tie.Id), static it => it.Id).Select(static it => new Matter(MatterKind.Handover, it.Id, it.EnterpriseName, it.PostEndedAt, null)),
         ];
     }
 
@@ -221,7 +221,8 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
         select t.id, t.enterprise, e.name as enterprise_name, e.kind as unit_kind, e.large, c.path as enterprise_path, t.member, m.name, t.kind, t.node, n.path, t.since,
             case when {TieSql.Held(clock.Now())} then 1 else 0 end as held,
             (select max(v.day) from enterprise_visit v where v.enterprise = e.id) as last_visit,
-            (select max(v.day) from enterprise_visit v where v.enterprise = e.id and v.member = t.member) as own_visit
+            (select max(v.day) from enterprise_visit v where v.enterprise = e.id and v.member = t.member) as own_visit,
+            (select max(o.ended_at) from office o where o.member = t.member and o.node = t.node) as post_ended_at
         from enterprise_tie t join node n on n.id = t.node cross join enterprise e cross join node c cross join member m
         where e.id = t.enterprise and c.id = e.node and m.id = t.member and t.until is null and e.state = 'Active' and {which}
         """, cancellation);

@@ -127,6 +127,9 @@ describe('the desk', () => {
   it('counts late lines for the badge, not late matters', () => {
     expect(open(linesOf('b-1'), ['b-1']).desk.late).toBe(1)
   })
+  it('counts nothing down for a line without a date', () => {
+    expect(row({}).find('.age b').text()).toBe('—')
+  })
   it('is never ochre for what is somebody else’s to do', () => {
     expect(row({ due: Date.now() - DAY, theirs: true }).classes()).not.toContain('late')
   })

@@ -133,7 +133,10 @@ const words: typeof zh = {
       many: '{n} measures wait for you',
       act: 'Review',
     },
-    theirs: { one: '“{title}” is overdue' },
+    theirs: {
+      one: '“{title}”, led by somebody else, is overdue',
+      many: '{n} measures led by others are overdue',
+    },
   },
   secretaryFile: {
     one: 'A file at {title} waits for you',

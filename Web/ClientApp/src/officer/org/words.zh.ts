@@ -101,7 +101,7 @@ export default {
     act: '看举措',
     line: '',
     account: { one: '“{title}”的说明等你认定', many: '{n} 项举措等你处理', act: '去认定' },
-    theirs: { one: '举措“{title}”已过期限' },
+    theirs: { one: '别人牵头的举措“{title}”已过期限', many: '别人牵头的 {n} 项举措已过期限' },
   },
   secretaryFile: {
     one: '{title}的书记档案等你办',

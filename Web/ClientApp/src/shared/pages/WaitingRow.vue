@@ -23,11 +23,12 @@ const { t, locale } = useFormat()
 const now = useNow()
 const left = computed(() => (props.due === undefined ? undefined : props.due - now.value))
 const late = computed(() => (left.value ?? 0) < 0)
-const age = computed(() =>
-  spanOf(props.since === undefined ? (left.value ?? 0) : now.value - props.since, locale.value),
-)
+const age = computed(() => {
+  const span = props.since === undefined ? left.value : now.value - props.since
+  return span === undefined ? ['—', ''] : spanOf(span, locale.value)
+})
 const label = computed(() => {
-  if (props.since !== undefined) return t('waiting.since')
+  if (props.since !== undefined || props.due === undefined) return t('waiting.since')
   return late.value ? t('waiting.over', { t: '' }).trim() : t('waiting.left')
 })
 const used = computed(() =>
