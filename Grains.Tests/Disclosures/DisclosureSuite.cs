@@ -81,6 +81,30 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     }
 
     [Fact]
+    public async Task A_reader_whose_name_stands_in_the_text_does_not_read_it()
+    {
+        Assert.Null(await Box.File(Code(), new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}纪 二也收了钱。", "", "")));
+        _clock.Advance(TimeSpan.FromHours(1));
+
+        await SeesNothingAsync(_organsReader);
+        Assert.Equal("集团", Assert.Single((await ListAsync(_groupReader)).Own).Desk);
+    }
+
+    [Fact]
+    public async Task A_reader_loses_a_report_at_the_hour_of_an_addition_that_names_them()
+    {
+        var code = Code();
+        await FileAsync(code: code);
+        Assert.Null(await Box.Add(code, "r-1", "纪二也收了钱。"));
+        Assert.Single((await ListAsync(_organsReader)).Own);
+
+        _clock.Advance(TimeSpan.FromHours(1));
+
+        Assert.Empty((await ListAsync(_organsReader)).Own);
+        Assert.Equal("集团", Assert.Single((await ListAsync(_groupReader)).Own).Desk);
+    }
+
+    [Fact]
     public async Task The_nearest_desk_reads_and_the_desk_above_reads_only_who_opened_what()
     {
         var id = await FileAsync();

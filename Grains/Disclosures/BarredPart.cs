@@ -12,6 +12,7 @@ internal sealed partial class BarredPart(Accused accused)
         .. accused.Names.Concat(accused.Names.SelectMany(static it => Between().Split(it))).Select(Folded.Of).SelectMany(static it => new[] { it, Title().Replace(it, "") }),
     ];
 
+    private readonly string _said = Folded.Of(accused.Said);
     private readonly HashSet<string> _tops = [];
 
     public bool IsUnitKnown => accused.Unit is not null;
@@ -21,6 +22,8 @@ internal sealed partial class BarredPart(Accused accused)
     public bool Holds(string path) => _tops.Any(top => path.StartsWith(top, StringComparison.Ordinal));
 
     public bool Names(string person) => Folded.Of(person) is { Length: > 0 } name && _names.Contains(name);
+
+    public bool Mentions(string person) => Names(person) || (Folded.Of(person) is { Length: > 0 } name && _said.Contains(name, StringComparison.Ordinal));
 
     [GeneratedRegex(@"[\s、,，;；/()（）]+")]
     private static partial Regex Between();

@@ -63,7 +63,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     /// <summary>A report stays while one of those who hold its key there may still read it. It never moves down by itself.</summary>
     internal async Task<Seating> Check(Disclosure it)
     {
-        var desks = await Desks((await Bar(it.File.Accused)).Barred, await PathOf(it.Desk));
+        var desks = await Desks((await Bar(it.Named)).Barred, await PathOf(it.Desk));
         if (desks is not [var first, .. var above])
         {
             return new Seating(it.Desk, [], []);
@@ -141,7 +141,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
         var inside = (await database.Query<(string Member, string Path)>($"""
             select o.member, n.path from office o join node n on n.id = o.node where o.member in {inspectors.Select(static it => it.Member).ToArray()} and {Runs(now)}
             """)).Where(it => barred.Holds(it.Path)).Select(static it => it.Member).ToHashSet();
-        var readers = inspectors.Where(it => !barred.Names(it.Name) && !barred.Holds(it.HomePath) && !inside.Contains(it.Member)).ToLookup(static it => it.Node);
+        var readers = inspectors.Where(it => !barred.Mentions(it.Name) && !barred.Holds(it.HomePath) && !inside.Contains(it.Member)).ToLookup(static it => it.Node);
         return [.. line.Reverse().Where(readers.Contains).Select(node => readers[node].ToArray())];
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Dapper;
 
 namespace Grains.Disclosures;
@@ -34,7 +35,12 @@ internal sealed record SealedPicture(string Id, bool Waiting);
 
 /// <summary>Whom a report is about.</summary>
 /// <param name="Unit">Null where the hub does not know the unit.</param>
-internal sealed record Accused(string? Unit, string UnitName, string[] Names);
+internal sealed record Accused(string? Unit, string UnitName, string[] Names)
+{
+    /// <summary>What the reporter wrote. A name in it bars nobody's organisation, but its bearer does not read the report.</summary>
+    [JsonIgnore]
+    public string Said { get; init; } = "";
+}
 
 /// <summary>Everything that is said in and about a report. It is stored as one seal, so that no row tells how much happened.</summary>
 internal sealed class Dossier
@@ -73,6 +79,12 @@ internal sealed class Disclosure
     public DateOnly? Due { get; set; }
     public DateOnly? DestroyOn { get; set; }
     public List<Holder> Holders { get; set; } = [];
+
+    /// <summary>An addition counts from its hour, or a reader who loses the report would learn when it was written.</summary>
+    public Accused Named => File.Accused with
+    {
+        Said = string.Join('\n', File.Texts.Where(static (it, nth) => it.Act is null && (nth == 0 || !it.Waiting)).Select(static it => it.Text)),
+    };
 
     /// <summary>What readers call it. It is random, so it tells neither the order nor the number of reports.</summary>
     public string Label => Id[..6].ToUpperInvariant();

@@ -51,7 +51,7 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
                 return null;
             }
 
-            if (await finder.First(accused) is not { } seating)
+            if (await finder.First(accused with { Said = text }) is not { } seating)
             {
                 return Rulebook.DisclosureNoReader;
             }

@@ -86,7 +86,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
                 return (null, "");
             }
 
-            if (!(it.Due < custody.Today) || await finder.At(it.File.Accused, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node) is not { } seating)
+            if (!(it.Due < custody.Today) || await finder.At(it.Named, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node) is not { } seating)
             {
                 return (Rulebook.DisclosureState, null);
             }
@@ -224,7 +224,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     /// <summary>Within the hub the report itself moves: no copy stays behind, and its clocks run on.</summary>
     private async Task<Refusal?> PassTo(Disclosure it, string node)
     {
-        if (node == it.Desk || await finder.At(it.File.Accused, node) is not { } seating)
+        if (node == it.Desk || await finder.At(it.Named, node) is not { } seating)
         {
             return await finder.IsBarred(it.File.Accused, node) ? Rulebook.DisclosureBarred : Rulebook.DisclosureNoDesk;
         }
