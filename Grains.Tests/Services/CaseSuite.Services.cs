@@ -75,6 +75,7 @@ public abstract partial class CaseSuite
         Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { Who = " " }));
         Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() }));
         Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() }));
+        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddSeconds(-50).ToUnixTimeMilliseconds() }));
         Assert.Null(await Broker.Enter(_above, id, call));
         Assert.Contains((await RequestAsync(id)).Entries, static it => it.Text == "消防 杨科长，2026-09-30 09:10");
         Assert.Null(await DecideAsync(id));

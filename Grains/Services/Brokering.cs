@@ -75,8 +75,8 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
     public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer asked) => OnPart(by, id, asked.RequestId, "enter", asked.Agency, (file, part) =>
     {
         // Forms know minutes only. An answer older than the last one must not replace it.
-        var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault(it => it.Side == part.Side)?.At ?? file.Row.FiledAt;
-        if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At > file.Now.ToUnixTimeMilliseconds() || asked.At <= since.AddMinutes(-1).ToUnixTimeMilliseconds())
+        var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
+        if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At > file.Now.ToUnixTimeMilliseconds() || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute))
         {
             return Rulebook.PartCall;
         }
