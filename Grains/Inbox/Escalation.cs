@@ -88,7 +88,7 @@ internal static class Escalation
     public static readonly TimeSpan Apart = TimeSpan.FromSeconds(3);
     private static readonly TimeOnly DigestAt = new(8, 30);
     /// <summary>A digest that a fault has held up is made up for until the end of its working day.</summary>
-    private static readonly TimeOnly DigestUntil = new(18, 0);
+    internal static readonly TimeOnly DigestUntil = new(18, 0);
     /// <summary>A turn comes a little after its time. One that comes later than this, after a fault, is judged by its own moment.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromMinutes(1);
 

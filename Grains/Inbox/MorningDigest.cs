@@ -9,6 +9,7 @@ namespace Grains.Inbox;
 /// <summary>
 /// On the morning of a working day, officers for whom something waits find a line of it in their inbox, which goes out at
 /// half past eight. Officers are checked in batches during the hour before; after a crash the check starts over.
+/// A hub that was off for that hour makes up for it on the same day.
 /// </summary>
 public sealed class MorningDigest(
     HubDatabase database, IOrganisationStore organisation, DeskService desk, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
@@ -20,6 +21,7 @@ public sealed class MorningDigest(
     private static readonly TimeOnly Ends = new(8, 30);
     private const int Some = 100;
     private (DateOnly Day, string Member) _last;
+    private DateOnly _skipped;
     private Task _asking = Task.CompletedTask;
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
@@ -38,12 +40,20 @@ public sealed class MorningDigest(
         var now = clock.Now();
         var day = calendar.DateOf(now);
         var begins = calendar.At(day, Begins);
-        if (now < begins || now >= calendar.At(day, Ends) || !workingDays.IsWorking(day))
+        if (now < begins || now >= calendar.At(day, Escalation.DigestUntil) || !workingDays.IsWorking(day) || _skipped == day)
         {
             return false;
         }
 
         var line = $"{Place}/{day:yyyy-MM-dd}";
+        // Not where today's went out before a restart, and not on a hub that has never sent one.
+        if (now >= calendar.At(day, Ends) && _last.Day != day
+            && !(await database.First<long?>($"select max(at) from inbox where place = {Place} and urgency = {Urgency.Digest}") < begins.Ms()))
+        {
+            _skipped = day;
+            return false;
+        }
+
         var after = _last.Day == day ? _last.Member : "";
         var officers = await database.Query<string>($"""
             select distinct o.member from office o
@@ -64,6 +74,7 @@ public sealed class MorningDigest(
         }
 
         _last = (day, officers.Count > 0 ? officers[^1] : after);
+        _skipped = officers.Count == 0 && now >= calendar.At(day, Ends) ? day : _skipped;
         return officers.Count > 0;
     }
 }

@@ -95,6 +95,33 @@ public sealed partial class PhoneTests
     }
 
     [Fact]
+    public async Task A_hub_that_was_off_at_half_past_eight_makes_up_for_the_digest_once()
+    {
+        await hub.CloseAsync();
+        do
+        {
+            At("09:00");
+        }
+        while (!hub.Services.GetRequiredService<WorkingDays>().IsWorking(new HubCalendar().DateOf(hub.Clock.GetUtcNow())));
+        await Database.Execute($"delete from inbox");
+        Assert.False(await Started().Next());
+        await Database.Execute($"""
+            insert into inbox (member, event, urgency, place, at) values ({Tenant.Officer.Id}, 'desk/earlier', {Urgency.Digest}, 'desk', {hub.Clock.GetUtcNow().AddDays(-1)})
+            """);
+
+        var late = Started();
+        while (await late.Next())
+        {
+        }
+
+        Assert.Single(await RoundAsync(), static it => it.User == "Officer");
+        Assert.False(await Started().Next());
+        await Database.Execute($"delete from inbox");
+
+        MorningDigest Started() => ActivatorUtilities.CreateInstance<MorningDigest>(hub.Services);
+    }
+
+    [Fact]
     public async Task A_channel_that_fails_for_five_minutes_is_told_to_operators_once_on_one_that_works()
     {
         await AlsoOnAsync(Way.DingTalk, Tenant.OfficerAbove);
