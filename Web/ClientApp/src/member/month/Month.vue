@@ -55,6 +55,9 @@ async function open(figure: MonthFigure) {
 }
 
 const about = (figure: string) => `${line.value!.month}/${figure}`
+/** The number as it stood when it was disputed. */
+const disputedCount = (figure: string) =>
+  disputes.value.find((it) => it.state === 'open' && it.about.toLowerCase() === about(figure))?.was
 /** The last word on the figure that is open: what was asked one level up comes after what was asked first. */
 const asked = computed(() =>
   disputes.value
@@ -113,7 +116,10 @@ const state = computed(() => {
               >
                 <span>{{ t(`month.figures.${it.figure}`) }}</span>
                 <b v-if="it.count !== undefined" class="figure">{{ it.count }}</b>
-                <span v-else class="tag">{{ t('month.checking') }}</span>
+                <template v-else>
+                  <span class="tag">{{ t('month.checking') }}</span>
+                  <b class="figure">{{ disputedCount(it.figure) }}</b>
+                </template>
                 <Icon name="chevron" />
               </button>
               <div v-if="shown === it.figure" class="behind stack">
