@@ -79,6 +79,31 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task Whom_the_filer_names_later_loses_the_appeal_and_without_anybody_left_it_goes_up()
+    {
+        var id = await AppealAsync(DecisionKind.Other);
+        var due = (await ViewAsync(id)).DueAt;
+
+        await TakeAsync(_member, id, CaseStep.Write, "补充：钱纪检也参与了这个决定");
+        Assert.Equal((false, true), (await SeesAsync(_inspector, id), await SeesAsync(_above, id)));
+
+        await TakeAsync(_member, id, CaseStep.Write, "还有赵书记");
+        Assert.Equal((false, true, due), (await SeesAsync(_above, id), await SeesAsync(_top, id), (await ViewAsync(id)).DueAt));
+        Assert.Equal(Rulebook.CaseNoDesk, await TryAsync(_member, id, CaseStep.Write, "孙书记和吴副书记也一样"));
+    }
+
+    [Fact]
+    public async Task An_officer_whom_a_dispute_names_neither_sees_nor_decides_it()
+    {
+        var corrections = Get<CorrectionService>();
+        var id = IdOf(await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "李 书记故意少记", "2026/lesson")));
+
+        Assert.False(CorrectionService.Shows(_secretary, (await corrections.Below(_branch.Path, open: true, default)).Single()));
+        Assert.Equal(Rulebook.CorrectionNamed, (await corrections.Decide(_secretary, id, new DecideCorrection(NewId, false, "没有记录", null))).Refusal);
+        IdOf(await corrections.Decide(_deputy, id, new DecideCorrection(NewId, false, "没有记录", null)));
+    }
+
+    [Fact]
     public async Task A_dispute_is_taken_up_above_whoever_refused_it_and_they_learn_nothing_of_it()
     {
         var corrections = Get<CorrectionService>();

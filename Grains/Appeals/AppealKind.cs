@@ -31,6 +31,7 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
     public CaseTerms Terms { get; } = new(Rights.CommitteeRoles)
     {
         First = Role.Discipline,
+        BarsLater = true,
         AcceptWithin = FirstSteps,
         RaiseWithin = Limit.CalendarDays(30),
         Outcomes = ["upheld", "changed", Annulled, "sentBack"],

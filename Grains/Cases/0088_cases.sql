@@ -5,7 +5,7 @@ create table case_file (
     subject ctext not null,
     -- Empty where it was filed for somebody else.
     filer ctext not null,
-    -- What was written at filing, folded as for searching. Nobody whose name stands in it handles the case.
+    -- What was written at filing, and in some kinds by the filer since, folded as for searching. Nobody whose name stands in it handles the case.
     naming ctext not null,
     -- The body that handles it, and the one that may also act since it was late.
     node ctext not null,

@@ -47,6 +47,13 @@ public sealed partial class CaseFile
     /// <param name="officer">Who is to have it, if they are at that desk.</param>
     internal bool Seat(string? officer) => Terms.Roles is [] || SeatAt(_lines.From(Row.Node), officer);
 
+    /// <summary>Where that leaves the desk empty, the case goes up with its clock running.</summary>
+    private Refusal? BarNamedIn(string text)
+    {
+        Row = Row with { Naming = $"{Row.Naming} {Folded.Of(text)}" };
+        return DeskAt(Row.Node).Any() || SeatAt(LineAbove(), null) ? null : Rulebook.CaseNoDesk;
+    }
+
     private bool SeatAt(IEnumerable<string> line, string? officer)
     {
         if (line.FirstOrDefault(node => DeskAt(node).Any()) is not { } desk)

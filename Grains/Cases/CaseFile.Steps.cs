@@ -112,7 +112,7 @@ public sealed partial class CaseFile
             Resume();
         }
 
-        return null;
+        return Me?.Role == PartyRole.Owner && Terms.BarsLater ? BarNamedIn(text) : null;
     }
 
     /// <summary>A question that the filer cannot read would pause the clock for nothing.</summary>

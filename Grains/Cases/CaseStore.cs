@@ -123,7 +123,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
 
     /// <summary>Nothing for a case that only goes up, as all do after an outage: SQLite writes every index anew whose column is set.</summary>
     private static Sql Rest(CaseFile file) => file.Row is var row && row.Version > 0 && row == file.Stored.Row with { Above = row.Above, LateAt = row.LateAt } ? (Sql)$"" : $"""
-        node = {row.Node}, officer = {row.Officer}, taken_at = {row.TakenAt}, state = {row.State}, ending = {row.Ending}, accept_by = {row.AcceptBy}, due_at = {row.DueAt},
+        naming = {row.Naming}, node = {row.Node}, officer = {row.Officer}, taken_at = {row.TakenAt}, state = {row.State}, ending = {row.Ending}, accept_by = {row.AcceptBy}, due_at = {row.DueAt},
         asked_at = {row.AskedAt}, paused_days = {row.PausedDays}, answered_at = {row.AnsweredAt}, closes_at = {row.ClosesAt}, closed_at = {row.ClosedAt},
         reopened = {row.Reopened}, raised = {row.Raised}, deadline = {file.Deadline},
         """;

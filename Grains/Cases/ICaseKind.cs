@@ -53,6 +53,9 @@ public sealed record CaseTerms(Role[] Roles)
     /// <summary>Steps of the engine that nobody can ask for in this kind.</summary>
     public CaseStep[] Without { get; init; } = [];
 
+    /// <summary>An officer whom the filer names later loses the case, like one named at filing. Elsewhere a name is mostly a greeting.</summary>
+    public bool BarsLater { get; init; }
+
     /// <summary>At its deadline it closes as <see cref="CaseEnding.Lapsed"/>, and does not go to the level above.</summary>
     public bool Lapses { get; init; }
 }

@@ -12,6 +12,7 @@ using Grains.Months;
 using Grains.Offices;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Text;
 using Grains.Time;
 using Grains.Training;
 using Grains.Volunteering;
@@ -336,10 +337,11 @@ public sealed class CorrectionService(
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
             ?? (correction.Barred.Split(' ').Contains(by.Member) ? Rulebook.CorrectionEntered : null)
+            ?? (correction.About.Length > 0 && Folded.Names(correction.Reason, by.Name) ? Rulebook.CorrectionNamed : null)
             ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
 
-    /// <summary>A dispute that was taken up is shown only to those who may decide it.</summary>
-    public static bool Shows(Actor by, Correction correction) => correction.Level == 0 || Ask(by, correction) is null;
+    /// <summary>A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.</summary>
+    public static bool Shows(Actor by, Correction correction) => Ask(by, correction) is not { } refusal || (correction.Level == 0 && refusal != Rulebook.CorrectionNamed);
 
     /// <summary>An open one that the officer may decide, so that they can see what it is about; null: there is none for them.</summary>
     public async Task<Correction?> Deciding(Actor by, string id) =>

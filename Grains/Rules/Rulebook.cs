@@ -637,6 +637,7 @@ public static class Rulebook
     public static readonly Refusal CorrectionOwn = new("correction.own", "不能办理自己的更正申请，请由另一位负责人办理。", "You can't decide your own correction; another officer has to.", 403);
     public static readonly Refusal CorrectionAbove = new("correction.above", "这一项须由上级组织办理。", "An organisation above has to decide this.", 403);
     public static readonly Refusal CorrectionEntered = new("correction.entered", "这个数字由你登记或答复过，请由另一位负责人办理。", "You entered this figure or have answered about it before; another officer has to decide.", 403);
+    public static readonly Refusal CorrectionNamed = new("correction.named", "这条异议提到了你，请由另一位负责人办理。", "This dispute names you; another officer has to decide.", 403);
     public static readonly Refusal CorrectionFinal = new("correction.final", "上一级组织已经答复，这个数字不能再提。", "The organisation above has answered; this figure can't be disputed again.");
 
     // Study
