@@ -78,7 +78,7 @@ public sealed class ActivityPlaces(CommandRunner commands, HubDatabase database,
     {
         Sql waiting = $"select member from activity_place where activity = {row.Id} and choice = {option} and placed = 0";
         Sql next = $"{waiting} order by nth limit {Free(row.Id, option)}";
-        // Phones ring for whoever moves up. Open pages hear of it anyway, so it is enough to tell the head of the list at once.
+        // Everyone who moves up gets a push. Open pages update anyway, so only the head of the list needs a direct notice.
         return (await notices.Send(new ActivityNotice(ActivityNews.Placed, row.Id, row.Title, "", now), next, $"{waiting} order by nth limit {Hosts.Found}"))
             .May($"update activity_place set placed = 1 where activity = {row.Id} and member in ({next})");
     }

@@ -62,7 +62,7 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
 
     /// <summary>
     /// A unit declines or backs out; the organisers do so, under their own name, for one that does not answer. That is no turn, so on the rota it stays
-    /// first in line, and the next one is asked. In any other way the organisers choose anew. Who has signed up keeps the place.
+    /// first in line, and the next one is asked. Otherwise the organisers choose again. People who have signed up keep their places.
     /// </summary>
     public Task<Refusal?> Decline(Actor by, string id, DeclineHosting asked) => commands.Run(by.Member, asked.RequestId, $"decline {id} {asked.Unit}", async now =>
     {

@@ -37,7 +37,7 @@ public sealed partial class CaseFile
 
     public IReadOnlyList<CaseParty> Parties => _parties;
 
-    /// <summary>All of them, whoever the caller is: see <see cref="Reads"/>.</summary>
+    /// <summary>Every entry, including those that the caller may not read: see <see cref="Reads"/>.</summary>
     public IReadOnlyList<CaseEntry> Entries => _entries;
 
     /// <summary>The last version is the one that holds.</summary>

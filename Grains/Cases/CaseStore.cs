@@ -121,7 +121,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) => HandOver(changes, node, Parent(node));
 
-    /// <summary>Nothing for a case that only goes up, as all do after an outage: SQLite writes every index anew whose column is set.</summary>
+    /// <summary>Empty if the case is only escalated, as after an outage, because SQLite rewrites the index of every column that an update sets.</summary>
     private static Sql Rest(CaseFile file) => file.Row is var row && row.Version > 0 && row == file.Stored.Row with { Above = row.Above, LateAt = row.LateAt } ? (Sql)$"" : $"""
         naming = {row.Naming}, node = {row.Node}, officer = {row.Officer}, taken_at = {row.TakenAt}, state = {row.State}, ending = {row.Ending}, accept_by = {row.AcceptBy}, due_at = {row.DueAt},
         asked_at = {row.AskedAt}, paused_days = {row.PausedDays}, answered_at = {row.AnsweredAt}, closes_at = {row.ClosesAt}, closed_at = {row.ClosedAt},
