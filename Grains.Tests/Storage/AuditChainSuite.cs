@@ -68,6 +68,41 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_set_keeps_its_order_and_each_entry_its_own_place_and_salt()
+    {
+        var scene = new Scene(fixture.Database);
+        var (one, other) = (await scene.GatheringAsync(await scene.NodeAsync()), await scene.GatheringAsync(await scene.NodeAsync()));
+        string[] subjects = [one.Charter.Id, "nowhere", other.Charter.Node, other.Charter.Id, one.Charter.Id];
+        await using var journal = Journal(fixture.Database);
+        await journal.AppendAsync(new AuditFacts([.. subjects.Select(subject => Fact(1) with { Subject = subject })]));
+
+        var rows = await fixture.Database.QueryAsync<(string Subject, string Place, string Salt)>(
+            "select subject, place, salt from audit where action = 'test.did' order by id", null, Scene.None);
+        Assert.Equal(subjects, rows.Select(static row => row.Subject));
+        Assert.Equal([one.Charter.Node, "", other.Charter.Node, other.Charter.Node, one.Charter.Node], rows.Select(static row => row.Place));
+        Assert.Equal(subjects.Length, rows.DistinctBy(static row => row.Salt).Count());
+        Assert.Null((await VerifyAsync()).Break);
+    }
+
+    [Fact]
+    public async Task The_release_before_goes_on_with_the_same_chain_during_an_upgrade()
+    {
+        await using var old = await BeforeAsync("_audit_sets");
+        await ThroughViewAsync(old, Fact(1), Fact(2));
+        await Migrator.RunAsync(old, Migration.All, Scene.None);
+        await using var journal = Journal(old);
+        const int each = 10;
+        await Task.WhenAll(Enumerable.Range(0, each).SelectMany(n => new[]
+        {
+            journal.AppendAsync(new AuditFacts([Fact(n), Fact(n)])), ThroughViewAsync(old, Fact(n), Fact(n)),
+        }));
+
+        var verdict = await new AuditVerifier(old).RunAsync();
+        Assert.Null(verdict.Break);
+        Assert.Equal(2 + (each * 4), verdict.Count);
+    }
+
+    [Fact]
     public async Task A_commit_that_breaks_leaves_no_gap_and_no_fork()
     {
         var probe = new BreakableCommits();
@@ -190,14 +225,9 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task Old_lines_tell_that_a_message_was_flagged_and_not_by_whom_and_the_chain_still_verifies()
     {
         await using var old = await BeforeAsync("_unnamed_flags");
-        await using (var journal = Journal(old))
-        {
-            await journal.AppendAsync(new AuditFacts(
-            [
-                new(Scene.Noon, "m-1", "message.hide", "g-1", "4"), new(Scene.Noon, "m-witness", "message.flag", "g-1", "4"),
-                new(_clock.GetUtcNow(), "m-witness", "message.flag", "g-1", "5"),
-            ]));
-        }
+        await ThroughViewAsync(
+            old, new(Scene.Noon, "m-1", "message.hide", "g-1", "4"), new(Scene.Noon, "m-witness", "message.flag", "g-1", "4"),
+            new(_clock.GetUtcNow(), "m-witness", "message.flag", "g-1", "5"));
 
         await Migrator.RunAsync(old, Migration.All, Scene.None);
 
@@ -235,6 +265,15 @@ public abstract class AuditChainSuite(DatabaseFixture fixture) : IAsyncLifetime
             : (HubDatabase)PostgresDatabase.Create(await (await PostgresServer.SharedAsync()).CreateDatabaseAsync());
         await Migrator.RunAsync(old, [.. Migration.All.TakeWhile(step => !step.Name.EndsWith(migration, StringComparison.Ordinal))], Scene.None);
         return old;
+    }
+
+    // As earlier releases wrote every entry.
+    private static async Task ThroughViewAsync(HubDatabase database, params AuditFact[] facts)
+    {
+        using var lease = await database.WriteAsync(Scene.None);
+        await using var transaction = await lease.Connection.BeginTransactionAsync();
+        await AuditRows.AppendAsync(database, lease.Connection, transaction, facts, Scene.None);
+        await transaction.CommitAsync();
     }
 
     private static JournalWriter Journal(HubDatabase database) => new(database, NullLogger<JournalWriter>.Instance);

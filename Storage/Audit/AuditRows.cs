@@ -8,14 +8,10 @@ namespace Storage.Audit;
 /// <summary>Appends to the audit in a transaction that is not the journal's, such as an import's.</summary>
 internal static class AuditRows
 {
-    /// <summary>For the journal. Whoever appends writes to this view, whose trigger links the row into the chain.</summary>
+    /// <summary>For the journal. The database links the rows into the chain: SQLite by the view's trigger, PostgreSQL all at once.</summary>
     public static readonly RowStatement Append = new(
-        "insert into audit_entry (at, actor, action, subject, detail) values ($1, $2, $3, $4, $5)", """
-        insert into audit_entry (at, actor, action, subject, detail)
-        select at, actor, action, subject, detail
-        from unnest($1, $2, $3, $4, $5) with ordinality as f (at, actor, action, subject, detail, n)
-        order by n
-        """);
+        "insert into audit_entry (at, actor, action, subject, detail) values ($1, $2, $3, $4, $5)",
+        "select audit_link($1, $2, $3, $4, $5)");
 
     private const string AppendNamedSql =
         "insert into audit_entry (at, actor, action, subject, detail) values (@At, @Actor, @Action, @Subject, @Detail)";

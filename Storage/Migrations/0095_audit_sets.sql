@@ -1,0 +1,1 @@
+-- PostgreSQL links the audit entries of a transaction as one set. SQLite runs in the hub's process and needs no sets.
