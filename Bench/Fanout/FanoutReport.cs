@@ -17,6 +17,7 @@ public sealed record FanoutFigures(
     long Delivered,
     long Gaps,
     long Duplicates,
+    long OutOfOrder,
     int P50Ms,
     int P99Ms,
     int AckP50Ms,

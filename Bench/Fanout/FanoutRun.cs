@@ -24,7 +24,7 @@ internal static class FanoutRun
             $"{report.Members} members, {report.Rate} posts/s, {report.Seconds} s; lifted: {report.Lifted}",
             [("hub", hub), .. others.Select(static other => (other.Key, other.Value))]);
         await Report.WriteAsync(report, plan.Json, cancellation);
-        return hub.Gaps == 0 && hub.Duplicates == 0 && hub.Acknowledged == hub.Posts ? 0 : 1;
+        return hub.Gaps == 0 && hub.Duplicates == 0 && hub.OutOfOrder == 0 && hub.Acknowledged == hub.Posts ? 0 : 1;
     }
 
     private static async Task<FanoutFigures> OwnHubAsync(FanoutPlan plan, CancellationToken cancellation)

@@ -60,7 +60,7 @@ internal sealed class Load(FanoutPlan plan, string url, string[] tokens, string 
             var expected = posts * clients.Length;
             return new FanoutFigures(
                 clients.Length, posts, _acknowledged, _tally.Delivered, expected - _tally.Delivered,
-                clients.Sum(static c => c.Duplicates),
+                clients.Sum(static c => c.Duplicates), clients.Sum(static c => c.OutOfOrder),
                 _tally.Delivery.Percentile(0.5), _tally.Delivery.Percentile(0.99),
                 _tally.Acknowledgement.Percentile(0.5), _tally.Acknowledgement.Percentile(0.99),
                 Rounded(used * 1_000_000 / Math.Max(1, _tally.Delivered), 3), Rounded(used / clock.Elapsed.TotalSeconds, 3), Rounded(memory, 1),

@@ -24,6 +24,7 @@ public sealed class StockHub : Hub
 
     public async Task<object> Post(string gathering, StockPost message)
     {
+        // Posts run side by side, so a later one can overtake an earlier one on its way through the group.
         var seq = Interlocked.Increment(ref _seq);
         await Clients.Group(gathering).SendAsync(
             "frame", new { s = seq, k = "message", at = 1_700_000_000_000, by = "m-bench1", name = "成员1", id = message.ClientId, text = message.Text });

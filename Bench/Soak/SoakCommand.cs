@@ -89,7 +89,7 @@ internal static class SoakCommand
 
         var growths = new[] { Growth(static s => s.ResidentMb), Growth(static s => s.HeapMb), Growth(static s => s.Handles), Growth(static s => s.Threads) };
         var figures = new SoakFigures(
-            clients, minutes, posted, acknowledged, (posted * clients) - tally.Delivered, members.Sum(static m => m.Duplicates), tally.Delivery.Percentile(0.99),
+            clients, minutes, posted, acknowledged, (posted * clients) - tally.Delivered, members.Sum(static m => m.Duplicates + m.OutOfOrder), tally.Delivery.Percentile(0.99),
             growths[0], growths[1], growths[2], growths[3], growths.All(static growth => growth <= GrowthMost));
         Report.Show($"{clients} members, {rate} posts/s, {minutes} min; lifted: {BenchHub.Lifted}", [("hub", figures)]);
         await Report.WriteAsync(new { lifted = BenchHub.Lifted, hub = figures, samples }, json, cancellation);

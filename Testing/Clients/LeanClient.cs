@@ -11,7 +11,7 @@ namespace Testing;
 /// <summary>
 /// A client of a few hundred bytes that speaks SignalR's JSON protocol over a real WebSocket, handshake included, but
 /// reads frames without building objects: thousands fit on one core beside the server. It counts each entry once, sees
-/// what is missing and what is doubled, and takes the posting time out of the text.
+/// what is missing, late or doubled, and takes the posting time out of the text.
 /// </summary>
 public sealed class LeanClient(Tally tally) : IRoomMember
 {
@@ -19,6 +19,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     private readonly ClientWebSocket _socket = new();
     private readonly ConcurrentDictionary<int, TaskCompletionSource<(bool Ok, long Number)>> _calls = new();
     private readonly SemaphoreSlim _sending = new(1);
+    private Skipped _skipped = new();
     private byte[] _buffer = new byte[4 * 1024];
     private int _filled;
     private int _call;
@@ -28,8 +29,11 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
     public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
     public long Head { get; private set; }
+    long IRoomMember.Head => Math.Min(Head, _skipped.Lowest - 1);
     public long Received { get; private set; }
     public long Duplicates { get; private set; }
+    public long OutOfOrder { get; private set; }
+    /// <summary>Messages that were passed over, even if they came later.</summary>
     public long Gaps { get; private set; }
     /// <summary>Messages that the hub said it did not show live.</summary>
     public long LeftOut { get; private set; }
@@ -96,7 +100,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     }
 
     /// <summary>Forgets the room it was in, to count in the next one.</summary>
-    public void Restart(Tally next) => (Tally, Head, Received, Duplicates, Gaps, LeftOut) = (next, 0, 0, 0, 0, 0);
+    public void Restart(Tally next) => (Tally, Head, Received, Duplicates, OutOfOrder, Gaps, LeftOut, _skipped) = (next, 0, 0, 0, 0, 0, 0, new());
 
     /// <param name="arguments">JSON values, separated by commas.</param>
     public async Task<(bool Ok, long Number)> CallAsync(string target, string arguments)
@@ -280,6 +284,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             var last = reader.GetInt64();
             reader.Read();
             Gaps += Math.Max(0, first - Head - 1) - Math.Max(0, Math.Min(last, Head) - first + 1);
+            _skipped.Remove(first, last);
+            _skipped.Add(Head + 1, first - 1);
             LeftOut += last - first + 1;
             Head = Math.Max(Head, last);
         }
@@ -292,14 +298,21 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             Head = seq - 1;
         }
 
-        if (seq <= Head)
+        if (seq > Head)
+        {
+            _skipped.Add(Head + 1, seq - 1);
+            Gaps += seq - Head - 1;
+            Received++;
+            Head = seq;
+        }
+        else if (_skipped.Remove(seq, seq))
+        {
+            OutOfOrder++;
+            Received++;
+        }
+        else
         {
             Duplicates++;
-            return;
         }
-
-        Gaps += seq - Head - 1;
-        Received++;
-        Head = seq;
     }
 }

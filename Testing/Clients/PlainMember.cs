@@ -22,7 +22,9 @@ public sealed class PlainMember(Tally tally, string path, HttpClient? publish = 
     private byte[] _buffer = new byte[4 * 1024];
 
     public long Head { get; private set; }
+    // It only counts: what came twice shows as more deliveries than were due.
     public long Duplicates => 0;
+    public long OutOfOrder => 0;
 
     /// <summary>Starts a run: what is posted from now on is numbered from 1.</summary>
     public static void Restart() => Interlocked.Exchange(ref _posted, 0);
