@@ -60,7 +60,7 @@ public sealed class FailoverTests
     }
 
     private static RelayDirectory Node(string name, ModelHub hub, IGatheringStore store, LiveMeter meter) =>
-        new(new RelayServices(name, new LiveGrains(hub.Grains), store, hub.Clock, meter, new LiveOptions(), NullLogger<GatheringRelay>.Instance), NullLogger<CommandGate>.Instance);
+        new(new RelayServices(name, new LiveGrains(hub.Grains), store, hub.Clock, meter, new Pace(hub.Clock), new LiveOptions(), NullLogger<GatheringRelay>.Instance), NullLogger<CommandGate>.Instance);
 
     private static EntranceView You(ModelHub hub) => new(false, true, true, hub.Clock.GetUtcNow());
 

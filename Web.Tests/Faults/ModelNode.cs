@@ -23,7 +23,7 @@ internal sealed class ModelNode : IRelayObserver
         (_hub, _gathering, Name) = (hub, gathering, name);
         _listener = hub.Grains.Listen<IRelayObserver>(this);
         Room = new RelayRoom(gathering, hub.Clock);
-        Fan = new RelayFan(gathering, Room, hub.Clock, meter);
+        Fan = new RelayFan(gathering, Room, hub.Clock, meter, new Pace(hub.Clock));
         Gate = new CommandGate(gathering, name, hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit, NullLogger.Instance);
     }
 

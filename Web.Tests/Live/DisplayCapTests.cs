@@ -24,7 +24,7 @@ public sealed class DisplayCapTests : IDisposable
         _gathering.Counts = _gathering.Counts with { Inside = 2_400 };
         _room = new RelayRoom(FakeGathering.Id, _clock, new DisplayCap(_options));
         _room.Start(_gathering.Snapshot());
-        _fan = new RelayFan(FakeGathering.Id, _room, _clock, _meter);
+        _fan = new RelayFan(FakeGathering.Id, _room, _clock, _meter, new Pace(_clock));
         _clock.Advance(TimeSpan.FromSeconds(10));
     }
 

@@ -179,7 +179,7 @@ public sealed class FakeGrains(FakeGathering gathering) : ILiveGrains
     }
 
     public RelayServices Services(TimeProvider time, LiveMeter meter) =>
-        new("w-test", this, gathering, time, meter, new LiveOptions(), NullLogger<GatheringRelay>.Instance);
+        new("w-test", this, gathering, time, meter, new Pace(time), new LiveOptions(), NullLogger<GatheringRelay>.Instance);
 }
 
 /// <summary>People of the tests.</summary>

@@ -14,6 +14,7 @@ public sealed class FanTests : IDisposable
     private readonly LiveMeter _meter = new();
     private readonly FakeGathering _gathering;
     private readonly RelayRoom _room;
+    private readonly Pace _pace;
     private readonly RelayFan _fan;
 
     public FanTests()
@@ -22,15 +23,42 @@ public sealed class FanTests : IDisposable
         _gathering.Add(EntryKind.Opened);
         _room = new RelayRoom(FakeGathering.Id, _clock);
         _room.Start(_gathering.Snapshot());
-        _fan = new RelayFan(FakeGathering.Id, _room, _clock, _meter);
+        _pace = new Pace(_clock);
+        _fan = new RelayFan(FakeGathering.Id, _room, _clock, _meter, _pace);
         _clock.Advance(TimeSpan.FromSeconds(10));
     }
 
     public void Dispose() => _meter.Dispose();
 
     [Fact]
-    public void The_first_message_after_a_quiet_spell_goes_at_once_and_what_follows_is_gathered()
+    public void While_the_node_has_time_to_spare_every_message_goes_out_at_once()
     {
+        var outlet = Seat("1");
+        foreach (var text in new[] { "一", "二", "三" })
+        {
+            Publish(text);
+            _fan.Round();
+            Assert.Equal([_room.Head], Seqs(outlet.Frames.Last()));
+        }
+    }
+
+    [Fact]
+    public void A_reader_who_is_stuck_does_not_set_off_one_round_after_another()
+    {
+        var slow = Seat("1");
+        slow.Hold();
+        Publish("一");
+        _fan.Round();
+        Publish("二");
+
+        Assert.Equal(Pace.SmallMilliseconds, _fan.Round());
+    }
+
+    [Fact]
+    public void On_a_full_node_the_first_message_after_a_quiet_spell_goes_at_once_and_what_follows_is_gathered()
+    {
+        _pace.Told(entries: 1_000, members: 2_000, sends: 0);
+        _pace.Adjust(TimeSpan.Zero);
         var outlet = Seat("1");
         Publish("一");
         _fan.Round();
@@ -199,7 +227,7 @@ public sealed class FanTests : IDisposable
         {
             var room = new RelayRoom(FakeGathering.Id, _clock);
             room.Start(_gathering.Snapshot());
-            var fan = new RelayFan(FakeGathering.Id, room, _clock, _meter);
+            var fan = new RelayFan(FakeGathering.Id, room, _clock, _meter, _pace);
             for (var i = 0; i < members; i++)
             {
                 Seat(fan, room, new FakeOutlet($"{i}") { Keeps = false });

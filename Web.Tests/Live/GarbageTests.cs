@@ -86,7 +86,7 @@ public sealed class GarbageTests : IDisposable
         gathering.Add(EntryKind.Opened);
         var room = new RelayRoom(FakeGathering.Id, clock);
         room.Start(gathering.Snapshot());
-        var fan = new RelayFan(FakeGathering.Id, room, clock, _meter);
+        var fan = new RelayFan(FakeGathering.Id, room, clock, _meter, new Pace(clock));
         var outlets = Enumerable.Range(0, members).Select(static i => new StickyOutlet($"{i}")).ToArray();
         foreach (var outlet in outlets)
         {

@@ -47,7 +47,7 @@ public sealed class ModelTests
             Grow(gathering, _random.Next(8));
             var room = new RelayRoom(FakeGathering.Id, _clock);
             room.Start(gathering.Snapshot());
-            var fan = new RelayFan(FakeGathering.Id, room, _clock, meter);
+            var fan = new RelayFan(FakeGathering.Id, room, _clock, meter, new Pace(_clock));
             for (var step = 0; step < 12; step++)
             {
                 var head = gathering.Log.Count;

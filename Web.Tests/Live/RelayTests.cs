@@ -269,7 +269,7 @@ public sealed class RelayTests : IDisposable
     [InlineData(2_001, 250)]
     [InlineData(10_000, 400)]
     [InlineData(50_000, 500)]
-    public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) => Assert.Equal(milliseconds, new Pace().Interval(members));
+    public void The_larger_a_room_the_fewer_its_frames(int members, long milliseconds) => Assert.Equal(milliseconds, Pace.Longest(members));
 
     private CommandGate Gate() => new(FakeGathering.Id, "w-test", _gathering.Submit, NullLogger.Instance);
 

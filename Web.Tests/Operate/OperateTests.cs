@@ -28,6 +28,7 @@ public sealed class OperateTests(HubServer server)
         Assert.True(Since("hub_journal_entries_total") > 0);
         Assert.True(Since("hub_journal_duration_milliseconds_count") > 0);
         Assert.True(after["hub_live_connections"] >= 1);
+        Assert.InRange(after["hub_live_pace_milliseconds"], 0, Web.Live.Rooms.Pace.SmallMilliseconds);
         Assert.True(after["hub_live_sign_ins_total{outcome=\"ok\"}"] >= 1);
         Assert.True(after["dotnet_gc_collections_total{gc_heap_generation=\"gen0\"}"] >= 0);
     }

@@ -45,6 +45,7 @@ public static class LiveServices
         services.TryAddSingleton<ILiveGrains, LiveGrains>();
         services.AddMetrics();
         services.AddSingleton<LiveMeter>(static p => new LiveMeter(p.GetRequiredService<IMeterFactory>()));
+        services.AddSingleton(static p => new Pace(p.GetRequiredService<TimeProvider>(), Environment.ProcessorCount));
         services.AddSingleton(static p => ActivatorUtilities.CreateInstance<RelayServices>(p, p.GetRequiredService<LiveOptions>().Node));
         services.AddSingleton<RelayDirectory>();
         services.AddSingleton<ActorReader>();

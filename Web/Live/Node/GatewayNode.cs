@@ -17,7 +17,7 @@ namespace Web.Live.Node;
 public sealed partial class GatewayNode(
     LiveOptions options, ILiveGrains grains, GatewayListener listener, HubConnections connections, LiveSockets sockets, RelayDirectory relays, Visits visits,
     OnlineReports online, BranchWatches branches, SessionWatch sessions, NodeFigures figures, ActorReader actors, StudyWatch study, ReflectionWatches reflections, ReadingReports readers, IHostApplicationLifetime lifetime,
-    TimeProvider time, ILogger<GatewayNode> logger) : BackgroundService
+    Pace pace, LiveMeter meter, TimeProvider time, ILogger<GatewayNode> logger) : BackgroundService
 {
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);
     public const int TurnsASecond = 4;
@@ -33,6 +33,7 @@ public sealed partial class GatewayNode(
         connections.MemberChanged += online.Changed;
         connections.Left += branches.Unwatch;
         connections.Left += reflections.Unwatch;
+        meter.ShowPace(() => relays.All.Max(static relay => (long?)relay.Fan.Interval) ?? 0);
         lifetime.ApplicationStopping.Register(Drain);
         return base.StartAsync(cancellationToken);
     }
@@ -43,6 +44,7 @@ public sealed partial class GatewayNode(
         var (slow, reading, below) = (Task.CompletedTask, Task.CompletedTask, Task.CompletedTask);
         for (var turn = 0L; ; turn++)
         {
+            pace.Adjust(Environment.CpuUsage.TotalTime);
             Try("sweep", connections.Sweep);
             // New items and reflections reach their readers within a second. A look at the latter may cost a send to thousands.
             below = below.IsCompleted && turn % 3 == 0 ? Try("reflections", reflections.Look) : below;

@@ -65,6 +65,9 @@ public sealed class LiveMeter : IDisposable
         _lag = _meter.CreateHistogram<double>(Lag, "ms", "From an entry's arrival at this node to its hand-over to the last connection of a round");
     }
 
+    public void ShowPace(Func<long> milliseconds) =>
+        _meter.CreateObservableGauge("hub.live.pace", milliseconds, "ms", "Time from one frame to the next in the slowest room now; 0: every message goes out at once");
+
     public void Connection(int change) => _connections.Add(change);
 
     public void Relay(int change) => _relays.Add(change);

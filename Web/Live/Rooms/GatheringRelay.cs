@@ -43,7 +43,7 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
     {
         (_gathering, _gate, _services, _logger) = (gathering, gate, services, services.Logger);
         Room = new RelayRoom(gathering, services.Time, new DisplayCap(services.Options));
-        Fan = new RelayFan(gathering, Room, services.Time, services.Meter);
+        Fan = new RelayFan(gathering, Room, services.Time, services.Meter, services.Pace);
         _listener = services.Grains.Observe<IRelayObserver>(this);
         _timer = services.Time.CreateTimer(static relay => ((GatheringRelay)relay!).Wake(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -282,4 +282,4 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
 
 /// <summary>What every relay of a node shares.</summary>
 public sealed record RelayServices(
-    string Node, ILiveGrains Grains, IGatheringStore Store, TimeProvider Time, LiveMeter Meter, LiveOptions Options, ILogger<GatheringRelay> Logger);
+    string Node, ILiveGrains Grains, IGatheringStore Store, TimeProvider Time, LiveMeter Meter, Pace Pace, LiveOptions Options, ILogger<GatheringRelay> Logger);

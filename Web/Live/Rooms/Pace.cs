@@ -1,49 +1,72 @@
+using Web.Live.Connections;
+
 namespace Web.Live.Rooms;
 
 /// <summary>
-/// How often a room is told something. A frame costs about as much whether it carries one message or forty, so what
-/// saves the processor is fewer, fuller frames; what a person notices is a quarter of a second.
-/// The first message after a quiet spell goes at once: the interval only spaces what follows.
+/// How often the rooms of this node are told something. While the node has time to spare, every message goes out at once.
+/// As it fills up, messages wait for each other, because a frame costs about as much with forty of them as with one.
+/// The first message after a quiet spell never waits: the interval only spaces what follows.
 /// </summary>
-public sealed class Pace
+/// <remarks>
+/// It goes by what sending at once <em>would</em> cost, not by what sending costs now. A slower pace therefore doesn't make
+/// the node look idle, and the pace can't swing back and forth. Thread-safe.
+/// </remarks>
+public sealed class Pace(TimeProvider time, int cores = 1)
 {
-    public const int SmallRoom = 200;
-    public const int MiddleRoom = 2_000;
-    /// <summary>Sends a second that one large room may cost. They take about a third of a core.</summary>
-    public const int SendsASecond = 25_000;
     public const long SmallMilliseconds = 50;
-    public const long MiddleLeastMilliseconds = 100;
-    public const long MiddleMostMilliseconds = 220;
-    public const long LargeMilliseconds = 250;
-    public const long HugeMilliseconds = 500;
-    /// <summary>Entries a second below which frames are as many as messages, however short the interval.</summary>
-    public const double QuietRate = 4;
-    private const long WindowMilliseconds = 2_000;
+    private const int SmallRoom = 200, MiddleRoom = 2_000;
+    private const long MiddleLeastMilliseconds = 100, MiddleMostMilliseconds = 220, LargeMilliseconds = 250, HugeMilliseconds = 500;
+    /// <summary>Processor time of one send to a socket, nearly all of it the kernel's.</summary>
+    private const double SendSeconds = 10e-6;
+    /// <summary>Shares of a core. Sending at once may take the first; where it would take the second, frames are as few as they get.</summary>
+    private const double SendingEasy = 0.25, SendingFull = 0.75;
+    /// <summary>The same for sending and all other work together.</summary>
+    private const double NodeEasy = 0.6, NodeFull = 0.9;
 
-    private long _windowAt;
-    private long _entries;
-    private double _rate;
+    private readonly Lock _gate = new();
+    private readonly Trend _wanted = new(time.Milliseconds());
+    private readonly Trend _other = new(time.Milliseconds());
+    private TimeSpan? _processor;
+    private double _fill;
 
-    /// <summary>Entries a second, over the last seconds.</summary>
-    public double Rate => _rate;
-
-    public void Add(long entries, long now)
+    /// <summary>Milliseconds from one frame to the next in a room with so many connections and entries a second; 0: at once.</summary>
+    public long Interval(int members, double rate)
     {
-        _entries += entries;
-        var elapsed = now - _windowAt;
-        if (elapsed >= WindowMilliseconds)
+        // One room is sent by one thread, however many cores the node has.
+        var fill = Math.Max(Volatile.Read(ref _fill), Between(members * rate * SendSeconds, SendingEasy, SendingFull));
+        return (long)Math.Round(fill * Longest(members));
+    }
+
+    /// <summary>The interval on a full node. People notice a quarter of a second; only very large rooms wait longer.</summary>
+    public static long Longest(int members) => members switch
+    {
+        <= SmallRoom => SmallMilliseconds,
+        <= MiddleRoom => MiddleLeastMilliseconds + ((MiddleMostMilliseconds - MiddleLeastMilliseconds) * (members - SmallRoom) / (MiddleRoom - SmallRoom)),
+        _ => Math.Clamp((long)Math.Round(members * SendSeconds / SendingEasy * 1_000), LargeMilliseconds, HugeMilliseconds),
+    };
+
+    /// <summary>A round brought so many entries to so many connections, and took so many sends for it.</summary>
+    public void Told(long entries, int members, int sends)
+    {
+        lock (_gate)
         {
-            _rate = _entries * 1_000.0 / elapsed;
-            (_windowAt, _entries) = (now, 0);
+            _wanted.Add(entries * members * SendSeconds);
+            _other.Add(-sends * SendSeconds);
         }
     }
 
-    public long Interval(int members) => members switch
+    /// <summary>Sets the pace anew; to be called a few times a second with all the processor time that the node has used.</summary>
+    public void Adjust(TimeSpan processor)
     {
-        <= SmallRoom => SmallMilliseconds,
-        <= MiddleRoom when _rate <= QuietRate => MiddleLeastMilliseconds,
-        <= MiddleRoom => MiddleLeastMilliseconds
-            + ((MiddleMostMilliseconds - MiddleLeastMilliseconds) * (members - SmallRoom) / (MiddleRoom - SmallRoom)),
-        _ => Math.Clamp(members * 1_000L / SendsASecond, LargeMilliseconds, HugeMilliseconds),
-    };
+        lock (_gate)
+        {
+            _other.Add((processor - (_processor ?? processor)).TotalSeconds);
+            _processor = processor;
+            var now = time.Milliseconds();
+            var (wanted, other) = (_wanted.Update(now) / cores, _other.Update(now) / cores);
+            Volatile.Write(ref _fill, Math.Max(Between(wanted, SendingEasy, SendingFull), Between(wanted + other, NodeEasy, NodeFull)));
+        }
+    }
+
+    private static double Between(double share, double easy, double full) => Math.Clamp((share - easy) / (full - easy), 0, 1);
 }

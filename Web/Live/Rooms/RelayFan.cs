@@ -10,7 +10,7 @@ namespace Web.Live.Rooms;
 /// who has a write under way is skipped and later gets one merged frame, who is past the ring a snapshot. Nothing
 /// waits for a reader. Called by one thread at a time; joins and leaves reach it through a line.
 /// </summary>
-public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter)
+public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvider time, LiveMeter meter, Pace pace)
 {
     /// <summary>After something was told, the head is told once more within this time.</summary>
     public const long BeatMilliseconds = 1_000;
@@ -29,8 +29,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private readonly List<RelaySeat> _seats = [];
     private readonly Dictionary<(long After, bool Merged, bool Counts), EncodedFrame> _frames = [];
     private readonly Dictionary<(bool Officer, bool Muted, long From), ReadyMessage> _resyncs = [];
-    private readonly Pace _pace = new();
+    private readonly Trend _entries = new(time.Milliseconds());
     private long _nextAt;
+    private long _lateAt;
     private long _beatAt;
     private long _countsAt;
     private long _rosterAt;
@@ -50,7 +51,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     public int Members { get; private set; }
 
     /// <summary>Entries a second, over the last seconds.</summary>
-    public double Rate => _pace.Rate;
+    public double Rate => _entries.PerSecond;
+
+    /// <summary>Least milliseconds from one frame with entries to the next; 0: they go out at once.</summary>
+    public long Interval => pace.Interval(Members, Rate);
 
     /// <summary>A seat takes part from the next round on in which it is ready.</summary>
     public void Add(RelaySeat seat)
@@ -94,9 +98,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         _now = time.Milliseconds();
         _round = room.Round();
+        _entries.Update(_now);
         _countsDue = _toldCounts != _round.CountsVersion && _now - _countsAt >= CountsMilliseconds;
         _beatDue = _now - _beatAt >= BeatEvery;
-        var due = _countsDue || _beatDue || ((_late || _round.Head != _toldHead) && _now >= _nextAt);
+        var due = _countsDue || _beatDue || (_round.Head != _toldHead && _now >= _nextAt) || (_late && _now >= _lateAt);
         if (due)
         {
             Begin();
@@ -107,7 +112,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         }
 
         SendRoster();
-        var next = _late || room.Head != _toldHead ? _nextAt : _beatAt + BeatEvery;
+        var next = room.Head != _toldHead ? _nextAt : _late ? _lateAt : _beatAt + BeatEvery;
         if (_toldCounts != room.CountsVersion)
         {
             next = Math.Min(next, _countsAt + CountsMilliseconds);
@@ -142,7 +147,10 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
             return false;
         }
 
-        _pace.Add(Math.Max(0, _round.Head - _toldHead), _now);
+        // What was said before this node came to the room is no load.
+        var entries = Math.Max(0, _round.Head - Math.Max(_toldHead, _round.First - 1));
+        _entries.Add(entries);
+        pace.Told(entries, _seats.Count, _sent);
         var news = _countsDue || _round.Head != _toldHead;
         if (_beatDue || news)
         {
@@ -158,7 +166,9 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
         // A round that takes long on this machine spaces the next one, so that the relay never takes more than half.
         var took = time.Milliseconds() - _now;
-        _nextAt = _now + Math.Max(_pace.Interval(_seats.Count), 2 * took);
+        _nextAt = _now + Math.Max(Interval, 2 * took);
+        // Newcomers and slow readers get the slowest pace: otherwise each of them would set off one round after another.
+        _lateAt = Math.Max(_nextAt, _now + Pace.Longest(_seats.Count));
         meter.Round(_sent, _bytes, took, told);
         meter.LeftOut(room.LeftOut - _leftOut);
         _leftOut = room.LeftOut;

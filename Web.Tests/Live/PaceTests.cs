@@ -1,0 +1,83 @@
+using Web.Live.Connections;
+using Web.Live.Rooms;
+
+namespace Web.Tests.Live;
+
+/// <summary>The pace of a node whose rooms send as it tells them to, and pay for it.</summary>
+public sealed class PaceTests
+{
+    private const int Step = 10, Turn = 250;
+
+    private readonly FakeClock _clock = new();
+    private TimeSpan _processor;
+
+    [Theory]
+    [InlineData(2_000, 10, 0)]
+    [InlineData(2_000, 60, 220)]
+    [InlineData(2_000, 200, 220)]
+    [InlineData(100, 100, 0)]
+    [InlineData(12_500, 1, 0)]
+    [InlineData(50_000, 10, 500)]
+    public void A_room_is_sent_to_at_once_until_that_would_fill_the_node(int members, int rate, long interval) =>
+        Assert.Equal(interval, Run(new Pace(_clock), members, rate)[^1]);
+
+    [Fact]
+    public void Rooms_that_are_each_easy_to_serve_slow_down_when_they_fill_the_node_together()
+    {
+        Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, rooms: 5)[^1]);
+        Assert.Equal(0, Run(new Pace(_clock, cores: 8), 2_000, 10, rooms: 5)[^1]);
+    }
+
+    [Fact]
+    public void More_cores_do_not_speed_up_one_busy_room() => Assert.Equal(220, new Pace(_clock, cores: 8).Interval(2_000, rate: 60));
+
+    [Fact]
+    public void Other_work_that_fills_the_node_slows_the_rooms_down() => Assert.Equal(220, Run(new Pace(_clock), 2_000, 10, otherWork: 0.8)[^1]);
+
+    [Theory]
+    [InlineData(25, 0, 10)]
+    [InlineData(10, 0.55, 10)]
+    [InlineData(10, 0.45, 25)]
+    public void Under_a_steady_load_the_pace_settles_also_where_sends_cost_more_than_it_thinks(int rate, double otherWork, int sendMicroseconds)
+    {
+        var settled = Run(new Pace(_clock), 2_000, rate, otherWork: otherWork, sendMicroseconds: sendMicroseconds)[^20..];
+
+        Assert.All(settled, static interval => Assert.InRange(interval, 1, 219));
+        Assert.InRange(settled.Max() - settled.Min(), 0, 30);
+    }
+
+    [Fact]
+    public void It_follows_a_rush_within_three_seconds_and_is_back_within_eight()
+    {
+        var pace = new Pace(_clock);
+
+        Assert.Equal(220, Run(pace, 2_000, 60, seconds: 3)[^1]);
+        Assert.Equal(0, Run(pace, 2_000, 10, seconds: 8)[^1]);
+    }
+
+    // The interval after each turn of the node.
+    private List<long> Run(Pace pace, int members, int rate, int rooms = 1, double otherWork = 0, int sendMicroseconds = 10, int seconds = 20)
+    {
+        var (intervals, told, nextAt) = (new List<long>(), 0L, 0L);
+        for (var elapsed = Step; elapsed <= seconds * 1_000; elapsed += Step)
+        {
+            _clock.Advance(TimeSpan.FromMilliseconds(Step));
+            _processor += TimeSpan.FromMilliseconds(Step * otherWork);
+            var said = (long)elapsed * rate / 1_000;
+            if (said > told && _clock.Milliseconds() >= nextAt)
+            {
+                pace.Told(said - told, members * rooms, members * rooms);
+                _processor += TimeSpan.FromMicroseconds(members * rooms * sendMicroseconds);
+                (told, nextAt) = (said, _clock.Milliseconds() + pace.Interval(members, rate: 0));
+            }
+
+            if (elapsed % Turn == 0)
+            {
+                pace.Adjust(_processor);
+                intervals.Add(pace.Interval(members, rate: 0));
+            }
+        }
+
+        return intervals;
+    }
+}
