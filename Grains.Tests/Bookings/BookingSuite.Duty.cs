@@ -105,5 +105,5 @@ public abstract partial class BookingSuite
         Assert.Null(await Get<DutyRota>().Set(_keeper, _committee.Id, new SetRota(NewId, 0, new RotaPlan([2, 4], hours ?? Afternoon))));
     }
 
-    private async Task<BoardDay[]> DaysAsync() => (await Get<DutyQueries>().Boards(_keeper)).Boards[0].Days;
+    private async Task<BoardDay[]> DaysAsync() => (await Get<RotaQueries>().Boards(_keeper)).Boards[0].Days;
 }

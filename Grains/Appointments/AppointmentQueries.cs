@@ -30,7 +30,7 @@ public sealed record DutySlot(DateTimeOffset At, SlotState State);
 public sealed record DutyPage(DutyBrief Day, DutyService[] Services, DutySlot[] Slots, OwnAppointment[] Own, bool Waits, string? Cancelled);
 
 /// <summary>What a person sees of duty: the days of the directories above them, and their own appointments.</summary>
-public sealed class AppointmentQueries(HubDatabase database, DutyQueries duties, WorkingDays days, TimeProvider clock) : IFeature
+public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties, WorkingDays days, TimeProvider clock) : IFeature
 {
     public async Task<AppointmentsView> List(Actor by)
     {

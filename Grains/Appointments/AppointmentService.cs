@@ -22,7 +22,7 @@ public sealed record TickPapers(string? RequestId, string[]? Papers);
 /// 预约. A unique index gives each slot to one person, and a person's bookings are counted inside the transaction. None of this is in
 /// the audit, which officers of the person's own branch read.
 /// </summary>
-public sealed class AppointmentService(CommandRunner commands, HubDatabase database, AppointmentQueries appointments, DutyQueries duties, ActivityNotices notices, HubCalendar calendar)
+public sealed class AppointmentService(CommandRunner commands, HubDatabase database, AppointmentQueries appointments, RotaQueries duties, ActivityNotices notices, HubCalendar calendar)
     : IFeature, IExpiring
 {
     /// <summary>Booking and cancelling in turns must not ring every waiting phone each time.</summary>

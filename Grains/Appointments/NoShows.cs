@@ -9,7 +9,7 @@ using Storage;
 
 namespace Grains.Appointments;
 
-/// <param name="Name">Absent where the person is withheld from whoever issued the link. The booking then reads as a new one, whatever came of it.</param>
+/// <param name="Name">Left out if the officer who issued the link may not know who booked. Such a booking is always shown as open.</param>
 /// <param name="Ready">How many of the <paramref name="Papers"/> the person has ticked.</param>
 /// <param name="IsToday">It has begun today, so a no-show can be entered.</param>
 public sealed record Visitor(string Id, DateTimeOffset At, string Number, string? Name, string? Service, int Papers, int Ready, AppointmentState State, bool IsDisputed, bool IsToday);
@@ -27,7 +27,7 @@ public sealed record DisputeNoShow(string? RequestId, [Optional] string? Reason)
 /// and no more by a link that they have issued.
 /// </summary>
 public sealed class NoShows(
-    CommandRunner commands, HubDatabase database, AppointmentQueries appointments, DutyQueries duties, CaseService cases, ActivityNotices notices, HubCalendar calendar, TimeProvider clock)
+    CommandRunner commands, HubDatabase database, AppointmentQueries appointments, RotaQueries duties, CaseService cases, ActivityNotices notices, HubCalendar calendar, TimeProvider clock)
     : IFeature
 {
     private static readonly Limit DecidedWithin = Limit.WorkingDays(5);

@@ -14,7 +14,7 @@ public sealed record AddDutyDay(string? RequestId, string? Agency, [property: Js
 public sealed record SwapDuty(string? RequestId, string? With, [property: JsonRequired] bool Agrees, [Optional] string? Who);
 
 /// <summary>What an agency does with single days: it adds, cancels and swaps them.</summary>
-public sealed class DutyDays(CommandRunner commands, HubDatabase database, DutyQueries duties, ActivityNotices notices, HubCalendar calendar) : IFeature
+public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQueries duties, ActivityNotices notices, HubCalendar calendar) : IFeature
 {
     private const int DaysAhead = 90;
 

@@ -11,7 +11,7 @@ namespace Grains.Rotas;
 public sealed record SetRota(string? RequestId, long Version, RotaPlan? Plan);
 
 /// <summary>Deals out the days of duty by <see cref="Rota"/>, eight weeks ahead. A day that is dealt stays, because people book it.</summary>
-public sealed class DutyRota(CommandRunner commands, HubDatabase database, DutyQueries duties, DutyDays dutyDays, WorkingDays days) : IFeature, IDueSource, INodeEnds
+public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQueries duties, DutyDays dutyDays, WorkingDays days) : IFeature, IDueSource, INodeEnds
 {
     public const int DaysAhead = 56;
 

@@ -23,7 +23,7 @@ public sealed class DutyDayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/rotas", async (Acting by, DutyQueries duties) => Answers.Ok(await duties.Boards(by)));
+        api.MapGet("/rotas", async (Acting by, RotaQueries duties) => Answers.Ok(await duties.Boards(by)));
         api.MapPost("/nodes/{id}/rota", async (string id, SetRota asked, Acting by, DutyRota rota) => Answers.Done(await rota.Set(by, id, asked)));
         api.MapPost("/duty-days", async (AddDutyDay asked, Acting by, DutyDays days) => Answers.Done(await days.Add(DutyCaller.Of(by), asked)));
         api.MapPost("/duty-days/{id}/cancel", async (string id, ReasonedRequest asked, Acting by, DutyDays days) => Answers.Done(await days.Cancel(DutyCaller.Of(by), id, asked)));
@@ -32,7 +32,7 @@ public sealed class DutyDayRoutes : IRoutes
         api.MapPost("/appointments/{id}/no-show", async (string id, EnterNoShow asked, Acting by, NoShows noShows) => Answers.Done(await noShows.Enter(DutyCaller.Of(by), id, asked)));
 
         var linked = api.MapGroup("/agency-duty").AllowAnonymous();
-        linked.MapPost("/read", (ReadDuty asked, AgencyDoor door, DutyQueries duties, HttpContext context) =>
+        linked.MapPost("/read", (ReadDuty asked, AgencyDoor door, RotaQueries duties, HttpContext context) =>
             door.Read<DutyBoard>(context, asked.Code, async contact => await duties.Board(contact)));
         linked.MapPost("/visitors", (ReadDuty asked, AgencyDoor door, NoShows noShows, Looks looks, HttpContext context) =>
             door.Read(context, asked.Code, contact => Visitors(DutyCaller.Of(contact), asked.Id ?? "", noShows, looks)));

@@ -30,7 +30,7 @@ internal sealed record RotaRow(string Node, int Weekdays, int Starts, int Ends, 
     public RotaPlan Plan => new([.. Enumerable.Range(0, 7).Where(day => (Weekdays & (1 << day)) != 0)], new DutyHours(Starts, Ends, SlotMinutes, Place));
 }
 
-public sealed class DutyQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class RotaQueries(HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     /// <summary>One for each node that the officer acts for, the highest first.</summary>
     public async Task<DutyBoards> Boards(Actor by) => new(await Task.WhenAll(
