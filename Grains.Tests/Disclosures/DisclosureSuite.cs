@@ -80,6 +80,59 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         await SeesNothingAsync(_organsReader);
     }
 
+    [Theory]
+    [InlineData("贾书记")]
+    [InlineData("人事处贾主任")]
+    [InlineData("老贾")]
+    [InlineData("賈處長")]
+    [InlineData("贾某")]
+    [InlineData("正经书记")]
+    [InlineData("书记")]
+    public async Task A_surname_with_a_title_bars_as_the_name_does(string typed)
+    {
+        await PostAsync(_accused, _organs, Role.Finance);
+        await FileAsync(names: [typed]);
+        await SeesNothingAsync(_organsReader);
+        Assert.Single((await ListAsync(_groupReader)).Own);
+    }
+
+    [Fact]
+    public async Task A_common_surname_at_the_root_leads_to_12388_only_where_its_bearer_may_be_the_accused()
+    {
+        await OfficerAsync("贾宣传", _factory, _group, Role.Publicity);
+        await OfficerAsync("甄宣传", _factory, _group, Role.Publicity);
+        await WriteAsync(RosterPlan.Empty with { Members = [Scene.Person(_finance.Id, "甄出纳")] });
+
+        Assert.Null(await SendAsync(Code(), _personnel.Id, ["贾书记", "老贾", "甄书记"]));
+        Assert.Null(await SendAsync(Code(), _finance.Id, ["甄主任"]));
+        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _personnel.Id, ["甄主任"]));
+        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _finance.Id, ["甄委员"]));
+    }
+
+    [Fact]
+    public async Task A_reader_whose_surname_and_title_stand_in_the_text_does_not_read_it()
+    {
+        var colleague = await ReaderAsync("严三", _finance, _organs);
+        Assert.Null(await Box.File(Code(), new FileDisclosure(null, _personnel.Id, "某单位", ["贾正经"], $"{Said}严委员和纪书记都知道。", "", "")));
+        _clock.Advance(TimeSpan.FromHours(1));
+
+        await SeesNothingAsync(colleague);
+        Assert.Single((await ListAsync(_organsReader)).Own);
+    }
+
+    /// <summary>ADR 19 and SECURITY.md list these columns. A new one has to be weighed there first.</summary>
+    [Fact]
+    public async Task A_copy_of_the_database_shows_of_a_report_only_what_is_documented()
+    {
+        await FileAsync();
+        Sql tables = $"select * from disclosure d join disclosure_key k on k.disclosure = d.id left join disclosure_picture p on p.disclosure = d.id";
+
+        Assert.Equal(
+            "id desk quarter arrived waiting unread due destroy_on receipt_seal file disclosure member node home wrapped seal".Split(' '),
+            ((IDictionary<string, object>)(await Database.First<object>(tables))!).Keys.Distinct());
+        Assert.Empty(await Database.Query<string>($"select id from disclosure where desk = {_personnel.Id} union select member from disclosure_key where home = {_personnel.Id}"));
+    }
+
     [Fact]
     public async Task A_reader_whose_name_stands_in_the_text_does_not_read_it()
     {

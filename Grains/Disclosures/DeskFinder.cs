@@ -104,6 +104,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
                 from node n left join virtual_branch v on v.node = n.id left join node c on c.id = v.county and c.dissolved_at is null where n.id = {id}
                 """))!;
             barred.Add(unit.Path);
+            barred.Units.Add(id);
             await BarPosts(barred, [.. Ids(unit.Line ?? ""), .. (await tree.SectorLine(id)).Select(static it => it.Id)]);
             (line, id) = (unit.Line, unit.Successor);
         }
@@ -113,18 +114,38 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
             """) ?? "");
     }
 
+    /// <summary>Bars those of the nodes at which somebody who is named holds a post. A title also fits whoever has held it before.</summary>
     private async Task BarPosts(BarredPart barred, string[] nodes)
     {
-        foreach (var (name, path) in await database.Query<(string, string)>($"""
-            select m.name, n.path from office o join member m on m.id = o.member join node n on n.id = o.node where o.node in {nodes} and {Runs(clock.Now())}
-            """))
+        var people = (await Posts(await database.Query<string>($"select distinct o.member from office o where o.node in {nodes} and {Runs(clock.Now())}")))
+            .Select(all => (All: all, Here: all.Where(it => it.IsHeld && nodes.Contains(it.Node)).ToArray())).Where(static it => it.Here is not [])
+            .OrderBy(static it => it.Here.All(static post => post.IsAtRoot));
+        foreach (var (all, here) in people)
         {
-            if (barred.Names(name))
+            var (name, home, isAtRoot) = (here[0].Name, here[0].HomePath, here.All(static it => it.IsAtRoot));
+            // A bar at the root leaves nobody to read. So a name that fits many spares it, where it fits somebody nearer to the unit.
+            if (barred.Names(name, all.Where(it => nodes.Contains(it.Node)).Select(static it => it.Role))
+                || all.Any(it => it.IsHeld && barred.Units.Contains(it.Node) && barred.NamesPost(it.Role))
+                || (barred.MayName(name, all.Select(static it => it.Role)) && !(isAtRoot && !Ids(home).Intersect(barred.Units).Any() && await IsNearer(barred, all.Key, name))))
             {
-                barred.Add(path);
+                Array.ForEach(here, it => barred.Add(it.Path));
+                barred.Surnames.UnionWith(isAtRoot ? [] : [Appellation.SurnameOf(name)]);
             }
         }
     }
+
+    /// <summary>Whether somebody else of this surname is barred below the root, or is or was a member of the unit.</summary>
+    private async Task<bool> IsNearer(BarredPart barred, string member, string name) => Appellation.SurnameOf(name) is var surname && (barred.Surnames.Contains(surname)
+        || (await database.Query<string>($"""
+            select m.name from membership s join member m on m.id = s.member
+            where m.id <> {member} and s.node in (select id from node where id in {barred.Units} or (parent in {barred.Units} and kind = 'Group'))
+            """)).Any(it => Appellation.SurnameOf(it) == surname));
+
+    /// <summary>Every post that these members hold or have held.</summary>
+    private async Task<ILookup<string, PostRow>> Posts(IEnumerable<string> members) => (await database.Query<PostRow>($"""
+        select o.member, m.name, h.path as home_path, o.node, n.path, o.role, case when {Runs(clock.Now())} then 1 else 0 end as is_held
+        from office o join member m on m.id = o.member join node h on h.id = m.node join node n on n.id = o.node where o.member in {members.ToArray()}
+        """)).ToLookup(static it => it.Member);
 
     /// <summary>The readers of each node of the path that has any, from below.</summary>
     private async Task<Reader[][]> Desks(BarredPart barred, string path)
@@ -138,10 +159,9 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
         // Without a unit, the accused's line is wherever they hold a post.
         await BarPosts(barred, barred.IsUnitKnown ? line : [.. line, .. inspectors.SelectMany(static it => Ids(it.HomePath))]);
         // An officer of the barred part reads nothing, wherever their home is. That includes the readers of a barred desk.
-        var inside = (await database.Query<(string Member, string Path)>($"""
-            select o.member, n.path from office o join node n on n.id = o.node where o.member in {inspectors.Select(static it => it.Member).ToArray()} and {Runs(now)}
-            """)).Where(it => barred.Holds(it.Path)).Select(static it => it.Member).ToHashSet();
-        var readers = inspectors.Where(it => !barred.Mentions(it.Name) && !barred.Holds(it.HomePath) && !inside.Contains(it.Member)).ToLookup(static it => it.Node);
+        var posts = await Posts(inspectors.Select(static it => it.Member));
+        var readers = inspectors.Where(it => !barred.Mentions(it.Name, posts[it.Member].Select(static post => post.Role)) && !barred.Holds(it.HomePath)
+            && !posts[it.Member].Any(post => post.IsHeld && barred.Holds(post.Path))).ToLookup(static it => it.Node);
         return [.. line.Reverse().Where(readers.Contains).Select(node => readers[node].ToArray())];
     }
 
@@ -150,4 +170,10 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
 
     [method: ExplicitConstructor]
     private sealed record UnitRow(string Path, string? Line, string? Successor);
+
+    [method: ExplicitConstructor]
+    private sealed record PostRow(string Member, string Name, string HomePath, string Node, string Path, Role Role, bool IsHeld)
+    {
+        public bool IsAtRoot => Ids(Path).Length == 1;
+    }
 }
