@@ -53,6 +53,20 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task A_secretary_who_leaves_the_post_loses_sight_of_joint_cases_at_once()
+    {
+        var id = await AskPeerAsync();
+        Assert.Null(await JointAsync(_above, id, JointStep.Yes));
+
+        await EndOfficeAsync(_above, _secretary);
+
+        var former = await AnewAsync(_secretary);
+        Assert.Empty(await _desk.Of(former, threads: false));
+        Assert.Equal(Rulebook.NotFound, await JointAsync(former, id, JointStep.Propose));
+        await TakeAsync(_above, id, CaseStep.Withdraw);
+    }
+
+    [Fact]
     public async Task One_outcome_that_both_accept_closes_a_joint_case_and_totals_show_from_5()
     {
         for (var nth = 1; nth <= 5; nth++)

@@ -1,6 +1,5 @@
 using Grains.Desks;
 using Grains.Rules;
-using Grains.Text;
 using Grains.Time;
 using Storage;
 using Storage.Queries;
@@ -16,9 +15,17 @@ public sealed record CaseDeskView(CaseSummary[] Items, string? Next, long LateBe
 public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays days, TimeProvider clock) : IFeature, IDesk
 {
     /// <summary>Whether the person takes part in the case <c>c</c> or is named in it.</summary>
-    public static Sql Involves(Actor actor) => $"""
-        (c.id in (select p.file from case_party p where p.member = {actor.Member}) or replace(c.naming, {Folded.Of(actor.Name)}, '') <> c.naming)
-        """;
+    public static Sql Involves(Actor actor)
+    {
+        Sql involved = $"c.id in (select p.file from case_party p where p.member = {actor.Member})";
+        foreach (var it in Appellation.Of(actor.Name))
+        {
+            Sql fits = $"and exists (select 1 from office held where held.member = {actor.Member} and held.role in {Array.ConvertAll(it.Posts, static post => $"{post}")})";
+            involved = $"{involved} or (replace(c.naming, {it.Text}, '') <> c.naming {(it.Posts is [] ? (Sql)$"" : fits)})";
+        }
+
+        return $"({involved})";
+    }
 
     /// <summary>The cases that the member takes part in: open ones first, then the newest.</summary>
     public async Task<CaseFile[]> Of(Actor member, bool threads, CancellationToken cancellation = default) => await store.Read(CaseCaller.Of(member), [.. await database.Query<string>($"""
@@ -48,6 +55,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
             select c.id, c.filed_at, p.due_at from case_party p join case_file c on c.id = p.file
             where p.member = {officer.Member} and p.due_at is not null and p.settled_at is null and c.deadline is not null
             """, cancellation);
+        var seen = parts.Count == 0 ? [] : await store.Read(CaseCaller.Of(officer), [.. parts.Select(static it => it.Id)], now, threads: false, cancellation);
         var nextDayEnds = days.EndOf(now, 1);
 
         // The only reminder is on the last working day.
@@ -55,7 +63,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         return
         [
             .. files.Where(static it => !it.IsPaused && it.AskHandle() is null).Select(it => MatterOf(it.Id, it.Row.FiledAt, it.Deadline!.Value)),
-            .. parts.Select(it => MatterOf(it.Id, it.Since, it.Due) with { To = CaseRow.PathOf(it.Id) }),
+            .. parts.IntersectBy(seen.Select(static it => it.Id), static it => it.Id).Select(it => MatterOf(it.Id, it.Since, it.Due) with { To = CaseRow.PathOf(it.Id) }),
         ];
     }
 

@@ -1,5 +1,4 @@
 using Grains.Rules;
-using Grains.Text;
 
 namespace Grains.Cases;
 
@@ -40,8 +39,8 @@ public sealed partial class CaseFile
         return null;
     }
 
-    /// <summary>Whether what was filed has this name in it, however it was spaced or written.</summary>
-    public bool Names(string name) => Folded.Of(name) is { Length: > 0 } folded && Row.Naming.Contains(folded, StringComparison.Ordinal);
+    /// <summary>Whether what was filed has the officer's name or an <see cref="Appellation"/> in it, however it was spaced or written.</summary>
+    public bool Names(CaseOfficer officer) => Appellation.AnyIn(Row.Naming, _lines.Called(officer));
 
     /// <summary>Lays a new case on the nearest desk at which somebody is uninvolved. False: there is none.</summary>
     /// <param name="officer">Who is to have it, if they are at that desk.</param>
@@ -50,7 +49,7 @@ public sealed partial class CaseFile
     /// <summary>Where that leaves the desk empty, the case goes up with its clock running.</summary>
     private Refusal? BarNamedIn(string text)
     {
-        Row = Row with { Naming = $"{Row.Naming} {Folded.Of(text)}" };
+        Row = Row with { Naming = $"{Row.Naming} {Appellation.Naming(text)}" };
         return DeskAt(Row.Node).Any() || SeatAt(LineAbove(), null) ? null : Rulebook.CaseNoDesk;
     }
 
@@ -72,7 +71,7 @@ public sealed partial class CaseFile
     private IEnumerable<CaseOfficer> DeskAt(string node) => _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && !IsInvolved(it));
 
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
-    private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer.Name);
+    private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer);
 
     private bool IsAbove(string member) => OfficersAbove.Any(it => it.Member == member);
 

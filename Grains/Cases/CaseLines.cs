@@ -10,8 +10,10 @@ namespace Grains.Cases;
 public sealed record CaseOfficer(string Member, string Name, string Node, Role Role, DateTimeOffset Since);
 
 /// <summary>The nodes that some cases lie at, all above them, and who holds a post there now.</summary>
-internal sealed class CaseLines(Dictionary<string, (string Id, string Name, string Path)> nodes, ILookup<string, CaseOfficer> officers)
+internal sealed class CaseLines(Dictionary<string, (string Id, string Name, string Path)> nodes, ILookup<string, CaseOfficer> officers, ILookup<string, Role> everHeld)
 {
+    private readonly Dictionary<string, string[]> _called = [];
+
     public static async Task<CaseLines> Read(HubDatabase database, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
     {
         var paths = await database.Query<string>($"select path from node where id in {desks.Distinct().ToArray()}", cancellation);
@@ -21,8 +23,15 @@ internal sealed class CaseLines(Dictionary<string, (string Id, string Name, stri
             select o.member, m.name, o.node, o.role, o.since from office o join member m on m.id = o.member
             where o.node in {ids} and o.ended_at is null and (o.until is null or o.until > {now}) order by o.since, o.member
             """, cancellation);
-        return new CaseLines(nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node));
+        var everHeld = await database.Query<(string Member, Role Role)>(
+            $"select distinct member, role from office where member in {officers.Select(static it => it.Member).Distinct().ToArray()}", cancellation);
+        return new CaseLines(
+            nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node), everHeld.ToLookup(static it => it.Member, static it => it.Role));
     }
+
+    /// <summary>What a text may call the officer. Posts that have ended count, or giving one up would open the case to its holder.</summary>
+    public string[] Called(CaseOfficer officer) =>
+        _called.TryGetValue(officer.Member, out var known) ? known : _called[officer.Member] = Appellation.Fitting(officer.Name, everHeld[officer.Member]);
 
     /// <summary>The node and those above it, up to the root.</summary>
     public string[] From(string node) => nodes.TryGetValue(node, out var found) ? KeeperLine.Of(found.Path) : [];

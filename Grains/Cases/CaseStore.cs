@@ -1,4 +1,5 @@
 using Grains.Organisation.Tree;
+using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
 using Storage;
@@ -43,11 +44,11 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
                 .Select(id => new CaseFile(new StoredCase(rows[id], [.. parties[id]], [.. entries[id]], [.. answers[id]]), lines, this[rows[id].Kind].Terms, days, by, now))
                 .Where(static it => it.IsVisible),
         ];
-        foreach (var followed in files.FindAll(static it => it.Me?.Role == PartyRole.Follower))
+        foreach (var own in files.FindAll(static it => it.Me?.Member is not null))
         {
-            if (await this[followed.Row.Kind].Hides(followed))
+            if (await this[own.Row.Kind].Hides(own))
             {
-                files.Remove(followed);
+                files.Remove(own);
             }
         }
 
@@ -58,7 +59,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     internal async Task<CaseFile?> Draft(CaseCaller by, NewCase filing, DateTimeOffset now, CancellationToken cancellation)
     {
         var filer = filing.Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == by.Actor?.Member)?.Member ?? "";
-        var naming = $"{Folded.Of(filing.Subject)} {Folded.Of(filing.Text)} {Folded.Of(filing.Names)}";
+        var naming = $"{Folded.Of(filing.Subject)} {Appellation.Naming(filing.Text)} {Folded.Of(filing.Names)}";
         var row = new CaseRow(
             Ids.New(CaseRow.Prefix), filing.Kind, filing.Subject, filer, naming, filing.Node, Above: null, Officer: null, TakenAt: null,
             CaseState.Filed, Ending: null, now, filing.Limit.Count, filing.Limit.Unit, AcceptBy: null, DueAt: now, LateAt: null, AskedAt: null, PausedDays: 0, AnsweredAt: null,

@@ -27,7 +27,7 @@ public interface ICaseKind
     /// </summary>
     Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(new Changes());
 
-    /// <summary>Whether the caller, who follows the case, has lost the right to read it.</summary>
+    /// <summary>Whether the caller, who takes part with an account, has lost the right to read it.</summary>
     Task<bool> Hides(CaseFile file) => Task.FromResult(false);
 }
 

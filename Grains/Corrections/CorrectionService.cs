@@ -337,7 +337,8 @@ public sealed class CorrectionService(
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
             ?? (correction.Barred.Split(' ').Contains(by.Member) ? Rulebook.CorrectionEntered : null)
-            ?? (correction.About.Length > 0 && Folded.Names(correction.Reason, by.Name) ? Rulebook.CorrectionNamed : null)
+            ?? (correction.About.Length > 0 && Appellation.AnyIn(Folded.Of(correction.Reason), Appellation.Fitting(by.Name, by.Offices.Select(static it => it.Role)))
+                ? Rulebook.CorrectionNamed : null)
             ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
 
     /// <summary>A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.</summary>

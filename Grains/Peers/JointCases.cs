@@ -1,15 +1,22 @@
 using Grains.Cases;
 using Grains.Rules;
 using Grains.Time;
+using Storage;
 
 namespace Grains.Peers;
 
 /// <summary>A case between two secretaries. It has no desk, so nobody else reads it and nothing of it is audited.</summary>
-public sealed class JointKind : IFeature, ICaseKind
+public sealed class JointKind(HubDatabase database) : IFeature, ICaseKind
 {
     public CaseKind Kind => CaseKind.Joint;
 
     public CaseTerms Terms { get; } = new([]) { Lapses = true };
+
+    /// <summary>A secretary who leaves the post loses sight of it. One who is elected again does not.</summary>
+    public async Task<bool> Hides(CaseFile file) => await database.First<string>($"""
+        select node from office where member = {file.Me!.Member} and role = {Role.Secretary} and since <= {file.Row.FiledAt} and (ended_at is null or ended_at >= {file.Row.FiledAt})
+            and substr(node, 1, 2) = 'b-' and node in {file.By.Actor!.Offices.Where(static it => it.Role == Role.Secretary).Select(static it => it.Node).ToArray()}
+        """) is null;
 }
 
 /// <summary>One secretary asks another. A yes makes the request their joint case.</summary>

@@ -13,7 +13,7 @@ public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
 
     public CaseTerms Terms { get; } = new(Rights.ModeratorRoles) { Outcomes = ["done", "planned", "declined"], Promise = "planned" };
 
-    public Task<bool> Hides(CaseFile file) => sources.IsGone(file.Me!.Member!, file.Id);
+    public async Task<bool> Hides(CaseFile file) => file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
 
     /// <summary>After a merger, one author cannot take back what others have suggested too.</summary>
     public Task<Changes> After(CaseStep taken, CaseFile file) =>

@@ -55,7 +55,7 @@ public sealed class SuggestionService(CommandRunner commands, CaseService cases,
     private static Changes Merge(CaseFile later, CaseFile earlier)
     {
         // Whoever was named in the later one must not read it here.
-        var named = earlier.Officers.Where(it => later.Names(it.Name)).Select(static it => CaseParty.Barred(it.Member)).ToArray();
+        var named = earlier.Officers.Where(later.Names).Select(static it => CaseParty.Barred(it.Member)).ToArray();
         foreach (var party in later.Parties.Where(it => it.Role == PartyRole.Owner || (it.Role == PartyRole.Follower && earlier.Officers.All(officer => officer.Member != it.Member))).Concat(named))
         {
             if (!earlier.Parties.Any(it => it.Member == party.Member && it.Role <= party.Role))
