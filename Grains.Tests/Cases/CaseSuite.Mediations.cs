@@ -36,6 +36,18 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task A_liaison_is_an_officer_a_group_leader_or_an_instructor_and_a_side_named_by_title_does_not_mediate()
+    {
+        var raise = new RaiseMediation(NewId, _committee.Id, "漏水", "楼上漏水", null, "陈先生", "赵书记", null);
+        Assert.Equal(Rulebook.OfficerOnly, (await Mediations.Raise(_member, raise)).Refusal);
+        foreach (var liaison in await PeopleAsync(("冯组长", _branch, Role.GroupLeader), ("蒋指导", _branch, Role.Instructor), ("沈组织", _branch, Role.Organisation)))
+        {
+            var id = IdOf(await Mediations.Raise(liaison, raise with { RequestId = NewId, Second = "老赵" }));
+            Assert.Equal((PartyRole.Follower, false), ((await _cases.Open(CaseCaller.Of(liaison), id))!.Me!.Role, await SeesAsync(_above, id)));
+        }
+    }
+
+    [Fact]
     public async Task A_mediation_lasts_90_calendar_days_and_30_more_if_both_sides_agree()
     {
         var (alone, both) = (await MediateAsync(), await MediateAsync());

@@ -13,7 +13,7 @@ public sealed class MediationQueries(HubDatabase database, CaseService cases, Ca
     /// <summary>劳动争议调解仲裁法 Art. 14.</summary>
     private static readonly Limit BeforeArbitration = Limit.CalendarDays(15);
 
-    /// <summary>A secretary, or a liaison: anybody else who holds an officer's post in the tree.</summary>
+    /// <summary>A secretary, or a liaison: anybody else who holds an officer's post in the tree, group leaders and instructors included.</summary>
     internal static bool IsLiaison(Actor by) => Posts(by).Any();
 
     /// <summary>The bodies on the member's own line and on those of their posts, the nearest first.</summary>
