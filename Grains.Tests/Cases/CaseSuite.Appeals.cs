@@ -3,10 +3,12 @@ using Grains.Cards;
 using Grains.Cases;
 using Grains.Commands;
 using Grains.Corrections;
+using Grains.Declarations;
 using Grains.Desks;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tests.Storage;
+using Grains.Votes;
 
 namespace Grains.Tests.Cases;
 
@@ -76,6 +78,68 @@ public abstract partial class CaseSuite
 
         Assert.False(await SeesAsync(_inspector, id));
         Assert.Empty(await AuditAsync(_inspector, _committee));
+    }
+
+    [Theory]
+    [InlineData("老钱", false)]
+    [InlineData("钱主任", false)]
+    [InlineData("钱委员", false)]
+    [InlineData("钱书记", true)]
+    public async Task A_surname_with_a_title_bars_unless_the_title_is_a_post_that_its_bearer_never_held(string typed, bool sees)
+    {
+        var id = await AppealAsync(DecisionKind.Other, names: typed);
+
+        Assert.Equal((sees, sees), (await SeesAsync(_inspector, id), (await AuditAsync(_inspector, _committee)).Any()));
+    }
+
+    [Fact]
+    public async Task A_title_in_a_greeting_bars_nobody()
+    {
+        var id = await AppealAsync(DecisionKind.Other);
+
+        await TakeAsync(_member, id, CaseStep.Write, "钱委员，您好。材料已寄出，谢谢钱委员");
+
+        Assert.True(await SeesAsync(_inspector, id));
+    }
+
+    [Fact]
+    public async Task Giving_up_a_post_does_not_open_a_case_that_names_its_holder_by_that_title()
+    {
+        var deputy = (await PeopleAsync(("欧阳春", _committee, Role.Deputy)))[0];
+        var id = await AppealAsync(DecisionKind.Other, names: "欧阳书记");
+
+        await EndOfficeAsync(_top, deputy);
+        await WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(deputy.Member, Role.CommitteeMember, _committee.Id)] });
+
+        Assert.False(await SeesAsync(deputy, id));
+    }
+
+    [Fact]
+    public async Task An_exclusion_from_the_voting_base_is_appealed_with_one_tap_above_whoever_consented()
+    {
+        var exclusions = Get<Exclusions>();
+        Assert.Null(await exclusions.Ask(_secretary, _branch.Id, new AskExclusion(NewId, _member.Member, ExclusionGround.Abroad)));
+        Assert.Null(await exclusions.Decide(_above, (await exclusions.Of(_branch.Id))[0].Id, new DecideExclusion(NewId, ExclusionState.Consented)));
+        Assert.Equal("集团", Assert.Single((await Appeals.Choices(_member)).Decisions).Readership!.NodeName);
+
+        Assert.Equal([DecisionKind.Exclusion], await hub.AnnulAllAsync(_member));
+
+        Assert.Equal(ExclusionState.Declined, (await exclusions.Of(_branch.Id))[0].State);
+    }
+
+    [Fact]
+    public async Task A_refused_declaration_is_appealed_with_one_tap_and_waits_again_once_that_is_annulled()
+    {
+        var (declarations, id) = (Get<DeclarationService>(), Scene.Id("d-"));
+        await hub.Database.Execute($"update member set relation = {Relation.Pocket} where id = {_member.Member}");
+        await hub.Database.Execute($"""
+            insert into declaration (id, member, name, category, place, employer, note, node, at, state) values ({id}, {_member.Member}, '王小明', 'Full', '东湖', '', '', {_committee.Id}, 1, 'Waiting')
+            """);
+        Assert.Null(await declarations.Answer(_above, id, new AnswerDeclaration(NewId, "不归这里管")));
+
+        Assert.Equal([DecisionKind.Declaration], await hub.AnnulAllAsync(_member));
+
+        Assert.Equal(DeclarationState.Waiting, (await declarations.StatusOfMember(_member.Member, default))!.State);
     }
 
     [Fact]

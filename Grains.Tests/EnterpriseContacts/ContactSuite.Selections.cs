@@ -116,6 +116,24 @@ public abstract partial class ContactSuite
     }
 
     [Fact]
+    public async Task A_member_who_was_not_chosen_appeals_with_one_tap_and_annulling_opens_the_selection_again()
+    {
+        await OpenAsync();
+        var member = await PersonAsync(_branch, "丁");
+        await PersonAsync(_tree.Root, "复查人", Role.Discipline);
+        Assert.Null(await Candidates.Apply(member, _selection, new EnterSelection(Request, null, null, null, null, "肯干")));
+        var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
+        Assert.Null(await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
+        Assert.All(await Task.WhenAll(new[] { _first, _second }.Select(it => Selections.Examine(it, _selection, new GiveScore(Request, id, 80)))), Assert.Null);
+        Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, false)));
+        Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "没有合适的人", null, null)));
+
+        Assert.Equal([Appeals.DecisionKind.Selection], await Cases.Annulments.AnnulAllAsync(hub, member));
+
+        Assert.Equal(CandidateStage.Decision, Assert.Single((await Seen.Own(member.Member)).Applications).Stage);
+    }
+
+    [Fact]
     public async Task A_recommended_member_takes_part_only_if_they_agree_and_can_become_a_candidate_for_election()
     {
         await OpenAsync();

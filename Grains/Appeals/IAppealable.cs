@@ -16,7 +16,7 @@ public enum DecisionKind
     Other,
 
     // Made in the hub
-    Dismissal, Grade, Certificate, Transfer, Card, Dues, Correction, Lesson, Vote, Approval, Development, Enrolment, Stint, Proposal,
+    Dismissal, Grade, Certificate, Transfer, Card, Dues, Correction, Lesson, Vote, Approval, Development, Enrolment, Stint, Proposal, Exclusion, Declaration, Selection,
 }
 
 /// <summary>A decision about a member.</summary>

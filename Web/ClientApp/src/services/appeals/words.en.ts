@@ -40,6 +40,9 @@ const words: typeof zh = {
     enrolment: 'Removed from the class “{what}”',
     stint: 'Stint “{what}” not confirmed',
     proposal: 'Proposal “{what}” declined',
+    exclusion: 'Left out of the voting base of {what}',
+    declaration: 'Not taken into a branch after your declaration',
+    selection: 'Not selected as {what}',
   },
   what: {
     vote: { admission: 'Admission', conversion: 'Full membership' },

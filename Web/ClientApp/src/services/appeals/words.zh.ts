@@ -36,6 +36,9 @@ export default {
     enrolment: '取消「{what}」的报名',
     stint: '不确认志愿服务「{what}」',
     proposal: '不采纳活动提议「{what}」',
+    exclusion: '不计入{what}的应到人数',
+    declaration: '报到后没有编入支部',
+    selection: '没有被选为{what}',
   },
   what: {
     vote: { admission: '接收为预备党员', conversion: '转正' },
