@@ -7,10 +7,11 @@ using Storage;
 namespace Grains.Audit;
 
 /// <summary>An entry of the audit. Who, whom and where are told by the names that their ids stand for today.</summary>
+/// <param name="Id">Stays in the hub: a gap among the numbers would tell a reader of a line that is kept from them.</param>
 /// <param name="Removed">Retention has taken who, whom and the detail.</param>
 [method: ExplicitConstructor]
 public sealed record AuditEntry(
-    long Id, long At, string Actor, string Action, string Subject, string Detail, string Place, bool Removed, [property: JsonIgnore] string ActorId,
+    [property: JsonIgnore] long Id, long At, string Actor, string Action, string Subject, string Detail, string Place, bool Removed, [property: JsonIgnore] string ActorId,
     [property: JsonIgnore] string SubjectId);
 
 /// <summary>A look at a list with the member on it: who, in which way, at which gathering's or organisation's list.</summary>
@@ -52,16 +53,19 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
         left join census c on c.id = a.subject
         left join transfer t on t.id = a.subject
         left join card k on k.id = a.subject
-        where p.path >= {path} and p.path < {Paths.End(path)} and a.id < {before ?? long.MaxValue} and a.at >= {from ?? 0} and a.at < {to ?? long.MaxValue}
+        where {ReadBy(reader, path)} and a.id < {before ?? long.MaxValue} and a.at >= {from ?? 0} and a.at < {to ?? long.MaxValue}
             and ({kind} = '' or a.action = {kind} or (a.action >= {kind + "."} and a.action < {kind + "/"}))
-            and not (a.action >= 'consultation.' and a.action < 'consultation/')
-            and not (a.action >= 'privacy.' and a.action < 'privacy/')
-            and not (a.action >= 'case.' and a.action < 'case/' and exists (
-                select 1 from case_file c where c.id = {CaseOfLine} and {CaseDesk.Involves(reader)}))
-            and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
-                select 1 from correction c where c.id = substr(a.detail, 1, 34) and replace(c.barred, {reader.Member}, '') <> c.barred))
         order by a.id desc limit {Page}
         """, cancellation);
+
+    /// <summary>Marks an entry without its number: by its moment, its action, and its place among those of both that the reader reads.</summary>
+    public async Task<string> MarkOf(Actor reader, string path, AuditEntry entry, CancellationToken cancellation) =>
+        string.Join('~', entry.At, entry.Action, await database.First<long>($"select count(*) {Alike(reader, path, entry.Action, entry.At)} and a.id < {entry.Id}", cancellation));
+
+    /// <summary>Null: it marks nothing that the reader reads.</summary>
+    public async Task<long?> PositionOf(Actor reader, string path, string mark, CancellationToken cancellation) =>
+        mark.Split('~') is [var moment, var action, var place] && long.TryParse(moment, out var at) && int.TryParse(place, out var nth) && nth >= 0
+            ? await database.First<long?>($"select a.id {Alike(reader, path, action, at)} order by a.id limit 1 offset {nth}", cancellation) : null;
 
     /// <summary>Looks of others at lists with the member on them, newest first, as far as they can be told.</summary>
     public Task<IReadOnlyList<AuditLook>> LooksAtAsync(string member, long? before, int count, CancellationToken cancellation) =>
@@ -111,4 +115,17 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
     /// <summary>Names of the nodes whose audit an officer may read.</summary>
     public Task<IReadOnlyList<AuditName>> NodesAsync(string[] ids, CancellationToken cancellation) =>
         database.Query<AuditName>($"select id, name from node where dissolved_at is null and id in {ids} order by path", cancellation);
+
+    private static Sql Alike(Actor reader, string path, string action, long at) =>
+        $"from audit a join node p on p.id = a.place where a.action = {action} and a.at = {at} and {ReadBy(reader, path)}";
+
+    private static Sql ReadBy(Actor reader, string path) => $"""
+        p.path >= {path} and p.path < {Paths.End(path)}
+            and not (a.action >= 'consultation.' and a.action < 'consultation/')
+            and not (a.action >= 'privacy.' and a.action < 'privacy/')
+            and not (a.action >= 'case.' and a.action < 'case/' and exists (
+                select 1 from case_file c where c.id = {CaseOfLine} and {CaseDesk.Involves(reader)}))
+            and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
+                select 1 from correction c where c.id = substr(a.detail, 1, 34) and replace(c.barred, {reader.Member}, '') <> c.barred))
+        """;
 }

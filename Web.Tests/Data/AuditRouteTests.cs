@@ -115,16 +115,30 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
             (await above.GetAsync("/api/corrections")).Expect(HttpStatusCode.OK);
         }
 
-        var ids = new List<long>();
+        var moments = new List<long>();
         for (var query = "/api/audit?kind=correction.look"; query is not null;)
         {
             var page = (await above.GetAsync(query)).Expect(HttpStatusCode.OK).Json;
-            ids.AddRange(page.GetProperty("entries").EnumerateArray().Select(static entry => entry.GetProperty("id").GetInt64()));
-            query = page.TryGetProperty("next", out var next) ? $"/api/audit?kind=correction.look&before={next.GetInt64()}" : null;
+            moments.AddRange(page.GetProperty("entries").EnumerateArray().Select(static entry => entry.GetProperty("at").GetInt64()));
+            query = page.TryGetProperty("next", out var next) ? $"/api/audit?kind=correction.look&before={next.GetString()}" : null;
         }
 
-        Assert.True(ids.Count >= 55);
-        Assert.Equal(ids.Distinct().OrderDescending(), ids);
+        Assert.True(moments.Count >= 55);
+        Assert.Equal(await hub.Services.GetRequiredService<Storage.HubDatabase>().Query<long>($"""
+            select a.at from audit a join node p on p.id = a.place join node top on top.id = {Tenant.Root}
+            where a.action = 'correction.look' and substr(p.path, 1, length(top.path)) = top.path order by a.id desc
+            """), moments);
+    }
+
+    [Fact]
+    public async Task The_audit_neither_shows_nor_takes_a_number_whose_gaps_would_tell_of_an_appeal()
+    {
+        using var above = await hub.SignInAsync(Tenant.OfficerAbove);
+
+        var entry = (await above.GetAsync("/api/audit")).Expect(HttpStatusCode.OK).Json.GetProperty("entries")[0];
+
+        Assert.Equal(["at"], entry.EnumerateObject().Where(static it => it.Value.ValueKind == System.Text.Json.JsonValueKind.Number).Select(static it => it.Name));
+        (await above.GetAsync("/api/audit?before=2")).Expect(HttpStatusCode.BadRequest);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class AuditRoutes : IRoutes
 
     private static async Task<Answer<AuditPageView>> Read(
         Acting by, IOrganisationStore organisation, AuditQueries audit, WithheldNames withheld, Looks looks, string? node = null, string? kind = null,
-        long? from = null, long? to = null, long? before = null, CancellationToken cancellation = default)
+        long? from = null, long? to = null, string? before = null, CancellationToken cancellation = default)
     {
         string[] own = [.. DataRights.Audits(by).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])];
         if (own.Length == 0)
@@ -45,12 +45,18 @@ public sealed class AuditRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
+        var position = before is null ? null : await audit.PositionOf(by, row.Path, before, cancellation);
+        if (before is not null && position is null)
+        {
+            return Rulebook.Invalid;
+        }
+
         if (await looks.NoteAsync(by.Actor.Member, AuditActions.Look, row.Id, kind ?? "") is { } refusal)
         {
             return refusal;
         }
 
-        var entries = await audit.OfSubtreeAsync(by, row.Path, kind ?? "", from, to, before, cancellation);
+        var entries = await audit.OfSubtreeAsync(by, row.Path, kind ?? "", from, to, position, cancellation);
         var nodes = await audit.NodesAsync(own, cancellation);
         var names = await audit.NamesAsync([.. entries.SelectMany(static e => Words(e.Detail)).Distinct()], row.Path, cancellation);
         // Who holds an office answers for what was done in it; anyone else is named where any list would name them.
@@ -62,7 +68,7 @@ public sealed class AuditRoutes : IRoutes
         return new AuditPageView(
             row.Id, row.Name, nodes, [.. entries.Select(entry => Told(entry, hidden))],
             names.DistinctBy(static n => n.Id).Where(n => !hidden.Contains(n.Id)).ToDictionary(static n => n.Id, static n => n.Name),
-            entries.Count == AuditQueries.Page ? entries[^1].Id : null);
+            entries.Count == AuditQueries.Page ? await audit.MarkOf(by, row.Path, entries[^1], cancellation) : null);
     }
 
     private static async Task<Answer<LooksView>> Looks(HttpContext context, AuditQueries audit, long? before = null, CancellationToken cancellation = default)
@@ -91,7 +97,7 @@ public sealed class AuditRoutes : IRoutes
 /// <param name="Names">What the ids in the details stand for, as far as the reader may know.</param>
 /// <param name="Next">Ask with it as <c>before</c> for the next page; absent on the last.</param>
 public sealed record AuditPageView(
-    string Node, string NodeName, IReadOnlyList<AuditName> Nodes, AuditEntry[] Entries, Dictionary<string, string> Names, long? Next);
+    string Node, string NodeName, IReadOnlyList<AuditName> Nodes, AuditEntry[] Entries, Dictionary<string, string> Names, string? Next);
 
 /// <summary>Who looked at lists with the member on them, newest first.</summary>
 public sealed record LooksView(IReadOnlyList<AuditLook> Looks, long? Next);

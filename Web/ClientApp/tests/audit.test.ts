@@ -36,7 +36,6 @@ beforeAll(async () => {
   mount(Probe, { global: { plugins: [i18n] } })
 })
 const entry = (action: string, detail: string, subject = ''): AuditEntry => ({
-  id: 1,
   at: 0,
   actor: '甲',
   action,

@@ -21,7 +21,7 @@ export interface AuditSearch {
   from?: number
   to?: number
 }
-export const readAudit = (search: AuditSearch, before?: number) => get('/api/audit', { ...search, before })
+export const readAudit = (search: AuditSearch, before?: string) => get('/api/audit', { ...search, before })
 export const readLooks = (before?: number) => get('/api/me/looks', { before })
 export const readRolls = () => get('/api/rolls')
 

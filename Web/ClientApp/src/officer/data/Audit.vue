@@ -36,7 +36,7 @@ const search = () => ({
   to: to.value ? fromField(`${to.value}T00:00`) + 86_400_000 : undefined,
 })
 
-async function load(before?: number) {
+async function load(before?: string) {
   busy.value = true
   refusal.value = undefined
   try {
@@ -103,7 +103,7 @@ const facts = (it: AuditEntry) =>
         <RefusalNote :refusal="refusal" />
         <StateBlock v-if="!entries.length" class="card" :text="t('data.audit.empty')" />
         <ol v-else class="card list" data-testid="audit-list">
-          <li v-for="it in entries" :key="it.id">
+          <li v-for="(it, nth) in entries" :key="nth">
             <button type="button" :aria-pressed="it === shown" @click="open = it">
               <b>{{ action(it.action) }}</b>
               <span class="small quiet">{{
