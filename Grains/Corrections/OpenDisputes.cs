@@ -1,3 +1,4 @@
+using Grains.Minutes;
 using Storage;
 
 namespace Grains.Corrections;
@@ -6,6 +7,11 @@ namespace Grains.Corrections;
 public sealed class OpenDisputes(HubDatabase database) : IFeature
 {
     public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
+
+    /// <summary>The marks that stood first, of those members whose dispute was upheld.</summary>
+    public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (await database.Query<(string Member, MeetingMark Was)>($"""
+        select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering} and state = 'Applied' order by decided_at, filed_at
+        """)).DistinctBy(static it => it.Member).ToDictionary();
 
     public Task<IReadOnlyList<string>> MeetingsOf(string member) =>
         database.Query<string>($"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'");

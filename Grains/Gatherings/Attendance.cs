@@ -125,6 +125,10 @@ public sealed record RosterStatus(
     /// <summary>After the closing: the member says that the mark is wrong, and nobody has decided yet.</summary>
     [Id(8)]
     public bool Disputed { get; init; }
+
+    /// <summary>What the record said before a dispute was upheld.</summary>
+    [Id(9)]
+    public Minutes.MeetingMark? CorrectedFrom { get; init; }
 }
 
 /// <summary>The figures everyone in the room sees; absolute, so that a lost one does no harm.</summary>

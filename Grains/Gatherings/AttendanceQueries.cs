@@ -59,7 +59,8 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             select member, inside, at from attendance_mark where gathering = {id} and member in {lines.Select(static line => line.Member).ToArray()} order by id
             """, cancellation)).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
-        var disputed = await new OpenDisputes(database).OfMeeting(id);
+        var disputes = new OpenDisputes(database);
+        var (disputed, corrected) = (await disputes.OfMeeting(id), await disputes.FirstMarks(id));
         var (opened, ended) = (gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt, gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt);
         return (
             [
@@ -68,7 +69,11 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
                     var stay = Stay.Of(marks[line.Member], opened, ended);
                     return new RosterStatus(
                         new RosterLine(line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible) { Granted = line.Granted },
-                        stay.ToPresence(line.Reason is not null), stay.Inside, isFolded ? null : stay.FirstIn, stay.Seconds, line.Messages, line.Reason) { Disputed = disputed.Contains(line.Member) };
+                        stay.ToPresence(line.Reason is not null), stay.Inside, isFolded ? null : stay.FirstIn, stay.Seconds, line.Messages, line.Reason)
+                    {
+                        Disputed = disputed.Contains(line.Member),
+                        CorrectedFrom = corrected.TryGetValue(line.Member, out var first) ? first : null,
+                    };
                 }),
             ],
             lines.Count == Paging.Clamp(count) ? lines[^1].Place : null);

@@ -177,7 +177,7 @@ public sealed partial class MeetingRecordTests
     }
 
     [Fact]
-    public async Task A_mark_is_put_right_by_a_new_entry_and_what_stood_before_stays_in_the_members_data()
+    public async Task A_mark_is_put_right_by_a_new_entry_and_the_member_and_the_officers_still_read_what_stood_before()
     {
         var (id, data) = (await Call(), hub.Services.GetRequiredService<Storage.HubDatabase>());
         await Come(id, Secretary, Other, Member);
@@ -189,6 +189,8 @@ public sealed partial class MeetingRecordTests
         Assert.Single((await Read(Secretary, $"{id}/roster", "lines")).EnumerateArray(), static it => it.TryGetProperty("disputed", out _));
         await Do(Secretary, $"/api/corrections/{dispute}/decide", new { requestId = Request, apply = true });
         Assert.Equal("excused", $"{await Read(Member, $"{id}/mark", "mark")}");
+        Assert.Equal("present", $"{await Read(Member, $"{id}/mark", "correctedFrom")}");
+        Assert.Single((await Read(Secretary, $"{id}/roster", "lines")).EnumerateArray(), static it => it.TryGetProperty("correctedFrom", out var first) && first.ValueEquals("present"));
         Assert.NotEmpty(before);
         Assert.Equal(before, await data.Query<long>($"select at from attendance_struck where correction = {dispute} and member = {Member.Id} order by at"));
     }

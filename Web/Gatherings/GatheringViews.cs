@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Grains.Minutes;
 using Grains.Plans;
 using Grains.Rules;
 using Grains.Votes;
@@ -93,7 +94,8 @@ public sealed record RosterPageView(RosterLineView[] Lines, int? Next, Counts Co
 /// <summary>One line of the roster as it stands, for officers only. <paramref name="Withheld"/>: who it is is not for this officer.</summary>
 public sealed record RosterLineView(
     string Member, string Name, string Unit, Category Category, Relation Relation, bool Expected, bool Eligible, bool? Granted, Presence Presence,
-    bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld, bool? OnSite, bool? Disputed)
+    bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld, bool? OnSite, bool? Disputed,
+    MeetingMark? CorrectedFrom)
 {
     public static RosterLineView Of(RosterStatus status)
     {
@@ -101,6 +103,6 @@ public sealed record RosterLineView(
         return new RosterLineView(
             line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible, line.Granted ? true : null, status.Presence,
             status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null,
-            line.OnSite ? true : null, status.Disputed ? true : null);
+            line.OnSite ? true : null, status.Disputed ? true : null, status.CorrectedFrom);
     }
 }
