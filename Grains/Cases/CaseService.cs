@@ -41,6 +41,26 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
         await database.First<(string File, string Side)?>($"select file, side from case_party where secret = {CaseCaller.SecretOf(code)}", cancellation) is var (id, side)
             ? new CodeHolder(id, CaseCaller.For(side)) : null;
 
+    /// <summary>Whether the member may have seen a code of the case: they have acted in it for the desk, or hold a post there.</summary>
+    public async Task<bool> HandsOutCodes(string member, string id, CancellationToken cancellation = default) => await database.First<string>($"""
+        select c.id from case_file c where c.id = {id} and (exists (select 1 from case_entry e where e.file = c.id and e.author = {member} and e.side is null)
+            or exists (select 1 from office o where o.node = c.node and o.member = {member} and o.ended_at is null))
+        """, cancellation) is not null;
+
+    /// <summary>The holder of a code takes one that the counter has not seen.</summary>
+    /// <param name="secret">What <see cref="CaseCaller.SecretOf"/> makes of the new code.</param>
+    public Task<Refusal?> ReplaceCode(CaseCaller by, string id, string? request, string secret) => Act(by, id, request, "code", async file =>
+    {
+        if (await database.First<string>($"select file from case_party where secret = {secret}") is not null)
+        {
+            return Rulebook.Conflict;
+        }
+
+        file.Join(file.Me! with { Secret = secret });
+        file.Note("newCode", file.Me!.Side);
+        return new Changes();
+    });
+
     /// <summary>Null: nobody could handle it.</summary>
     public async Task<CaseReadership?> Preview(Actor by, NewCase filing, CancellationToken cancellation = default) =>
         await store.Draft(CaseCaller.Of(by), Cleaned(filing), clock.Now(), cancellation) is { } file

@@ -20,7 +20,7 @@ public sealed record CaseScene(string Appeal = "cs-none")
     public static string? Body(string row) => row switch
     {
         "POST /api/cases/{id}/steps" => $$"""{"requestId":"{{Moves.Request()}}","step":"solved"}""",
-        "POST /api/case-code" or "POST /api/case-code/steps" => """{"code":"00000-00000-00000-00000"}""",
+        "POST /api/case-code" or "POST /api/case-code/steps" or "POST /api/case-code/replace" => """{"code":"00000-00000-00000-00000"}""",
         "POST /api/case-limits" or "POST /api/appeals" or "POST /api/appeals/preview" or "POST /api/appeals/{id}/extend" or "POST /api/appeals/{id}/suspend" =>
             $$"""{"requestId":"{{Moves.Request()}}"}""",
         _ => null,

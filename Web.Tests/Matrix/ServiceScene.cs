@@ -28,7 +28,7 @@ public sealed record ServiceScene(string Agency = "ag-none", string Request = "c
     {
         ["POST ", _, "agencies" or "service-requests" or "service-pools" or "desk-duty", ..] or ["POST ", _, "nodes", _, "desk-rota"] =>
             $$"""{"requestId":"{{Moves.Request()}}","node":"{{Tenant.Branch}}"}""",
-        ["POST ", _, "agency-link", "parts" or "answers"] or ["POST ", _, "case-code", "service", ..] => """{"code":"00000-00000-00000-00000"}""",
+        ["POST ", _, "agency-link", "parts" or "answers" or "replace"] or ["POST ", _, "case-code", "service", ..] => """{"code":"00000-00000-00000-00000"}""",
         _ => null,
     };
 }

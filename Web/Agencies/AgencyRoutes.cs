@@ -1,6 +1,7 @@
 using Grains.Agencies;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Cases;
@@ -20,6 +21,8 @@ public sealed class AgencyRoutes : IRoutes
         api.MapPost("/agencies/{id}/contacts", async (string id, SetAgencyContact asked, Acting by, AgencyService agencies) => Answers.Done(await agencies.SetContact(by, id, asked)));
         api.MapPost("/agencies/{id}/links", async (string id, LinkContact asked, Acting by, AgencyService agencies) => Answers.Done(
             CaseCodes.SecretOf(asked.Code) is var secret && secret is null && asked.Code is not null ? Rulebook.Invalid : await agencies.Link(by, id, asked.RequestId, asked.Contact, secret)));
+        api.MapPost("/agency-link/replace", (ReplaceCode asked, HttpContext context, AgencyDoor door, AgencyLinks links) => door.Act(context, asked.Code, async contact =>
+            CaseCodes.SecretOf(asked.Next) is { } secret ? await links.Replace(contact, asked.RequestId, CaseCodes.SecretOf(asked.Code)!, secret) : Rulebook.Invalid)).AllowAnonymous();
     }
 
     private static async Task<Answer<AddedAgency>> Add(AddAgency asked, Acting by, AgencyService agencies)

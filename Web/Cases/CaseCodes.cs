@@ -3,6 +3,7 @@ using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Web.Api;
 using Web.Declarations;
+using Web.SignIn;
 
 namespace Web.Cases;
 
@@ -19,7 +20,7 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
     public async Task<Answer<T>> Read<T>(HttpContext context, string? typed, Func<string, CaseCaller, Task<T?>> read)
         where T : class => await Open(context, typed) switch
         {
-            (_, { } wait) => wait,
+            (_, { } refused) => refused,
             ({ } party, _) => Answers.Found(await read(party.Id, party.By)),
             _ => Rulebook.NotFound,
         };
@@ -27,9 +28,15 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
     /// <inheritdoc cref="Read" />
     public async Task<Answer> Act(HttpContext context, string? typed, Func<string, CaseCaller, Task<Refusal?>> act) => await Open(context, typed) switch
     {
-        (_, { } wait) => wait,
+        (_, { } refused) => refused,
         var (party, _) => Answers.Done(party is null ? Rulebook.NotFound : await act(party.Id, party.By)),
     };
 
-    private Task<(CodeHolder? Found, Refused? Wait)> Open(HttpContext context, string? typed) => tries.Open(context, typed, code => cases.ByCode(code, context.RequestAborted));
+    /// <summary>Whoever hands out a code has seen it, so it opens nothing in their browser.</summary>
+    private async Task<(CodeHolder? Found, Refused? Refused)> Open(HttpContext context, string? typed)
+    {
+        var (party, wait) = await tries.Open(context, typed, code => cases.ByCode(code, context.RequestAborted));
+        return party is not null && context.User.SignedIn() is { } member && await cases.HandsOutCodes(member, party.Id, context.RequestAborted)
+            ? (null, Answers.Refused(Rulebook.CaseCodeOfficer)) : (party, wait);
+    }
 }

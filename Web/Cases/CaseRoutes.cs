@@ -25,6 +25,8 @@ public sealed class CaseRoutes : IRoutes
             codes.Read(context, asked.Code, async (id, by) => await cases.Open(by, id, context.RequestAborted) is { } file ? CaseView.Of(file) : null)).AllowAnonymous();
         api.MapPost("/case-code/steps", (StepByCode asked, HttpContext context, CaseCodes codes, CaseService cases) =>
             codes.Act(context, asked.Code, async (id, by) => asked.Step is null ? Rulebook.Invalid : await cases.Take(by, id, asked.Step))).AllowAnonymous();
+        api.MapPost("/case-code/replace", (ReplaceCode asked, HttpContext context, CaseCodes codes, CaseService cases) => codes.Act(context, asked.Code, async (id, by) =>
+            CaseCodes.SecretOf(asked.Next) is { } secret ? await cases.ReplaceCode(by, id, asked.RequestId, secret) : Rulebook.Invalid)).AllowAnonymous();
 
         api.MapGet("/case-limits", async (Acting by, CaseLimits limits, TimeProvider clock, CancellationToken cancellation) =>
             Answers.Ok(new CaseLimitsView(await limits.All(clock.Now(), cancellation), Rights.AskPolicy(by) is null)));
@@ -47,6 +49,9 @@ public sealed record FiledCase(string Id);
 
 /// <summary>A code travels in the body, so that it stands in no address and no log.</summary>
 public sealed record CaseCode(string? Code);
+
+/// <param name="Next">Made by the holder's own device. From now on it is the only one that opens anything.</param>
+public sealed record ReplaceCode(string? RequestId, string? Code, string? Next);
 
 public sealed record StepByCode(string? Code, TakeCaseStep? Step);
 

@@ -20,6 +20,9 @@ public static class Caller
     public static string Member(this ClaimsPrincipal user) =>
         user.FindFirstValue(MemberClaim) ?? throw new InvalidOperationException("Nobody is signed in.");
 
+    /// <summary>The member id on a route that needs no session; null where nobody is signed in.</summary>
+    public static string? SignedIn(this ClaimsPrincipal user) => user.FindFirstValue(MemberClaim);
+
     /// <summary>The session's id (the hash of its token).</summary>
     /// <exception cref="InvalidOperationException">Nobody is signed in: the route lacks its policy.</exception>
     public static string Session(this ClaimsPrincipal user) =>
