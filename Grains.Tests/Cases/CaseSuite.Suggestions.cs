@@ -12,6 +12,22 @@ public abstract partial class CaseSuite
     private SuggestionService Suggestions => Get<SuggestionService>();
 
     [Fact]
+    public async Task A_follower_reads_the_promised_day_in_each_version_of_the_answer()
+    {
+        var (id, follower) = (await SuggestAsync(_member, "车棚加一排充电插座"), (await PeopleAsync(("陈三", _branch, null)))[0]);
+        Assert.Null(await Suggestions.Follow(follower, id, new FollowSuggestion(NewId, true)));
+        await TakeAsync(_deputy, id, CaseStep.Accept);
+        foreach (var day in new[] { 20, 27 })
+        {
+            Assert.Null(await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned", Day = new DateOnly(2026, 11, day) }));
+        }
+
+        await AnswerAsync(_deputy, id, "done");
+
+        Assert.Equal("2026-11-20,2026-11-27,", string.Join(',', (await ViewAsync(id, follower)).Answers.Select(static it => it.Day)));
+    }
+
+    [Fact]
     public async Task A_suggestion_is_answered_within_15_days_and_a_promised_one_stays_on_the_desk_until_its_day()
     {
         var id = await SuggestAsync(_member, "食堂晚上多开半小时");

@@ -19,6 +19,7 @@ public sealed record WrittenAnswer([Optional] string? Outcome, string? Findings,
 public sealed partial class CaseFile
 {
     internal const int NameMost = 100;
+    internal const string Promised = "promised";
 
     /// <summary>Texts of one author in one case, so that a thread can always be read whole.</summary>
     private const int WrittenMost = 100;
@@ -152,7 +153,7 @@ public sealed partial class CaseFile
         if (outcome == Terms.Promise)
         {
             RunUntil(_days.Calendar.At(written.Day!.Value.AddDays(1), TimeOnly.MinValue));
-            Note("promised", Readers.All, written.Day.Value.Text());
+            Note(Promised, Readers.All, written.Day.Value.Text());
         }
 
         return null;

@@ -108,7 +108,11 @@ public static class Readers
 [method: ExplicitConstructor]
 public sealed record CaseAnswer(
     [property: JsonIgnore] string File, int Version, DateTimeOffset At, string Outcome, string Findings, string Decision, string Rule, string Remedy,
-    [property: JsonIgnore] string Officer, string OfficerName, string NodeName);
+    [property: JsonIgnore] string Officer, string OfficerName, string NodeName)
+{
+    /// <summary>By when it promises something, as yyyy-MM-dd. It is stored in the thread, which followers don't read.</summary>
+    public string? Day { get; init; }
+}
 
 /// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
 public static class CaseActions

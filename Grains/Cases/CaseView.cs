@@ -44,7 +44,7 @@ public sealed record CaseView(
 {
     public static CaseView Of(CaseFile file) => new(
         CaseSummary.Of(file), file.Me?.Side, file.Row.DueAt, file.RaiseBy, file.Row.Reopened, file.Row.Raised, [.. Enum.GetValues<CaseStep>().Where(step => file.Ask(step) is null)],
-        file.Audiences, file.Terms.Outcomes, ReadersOf(file), [.. PartiesOf(file)], file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers],
+        file.Audiences, file.Terms.Outcomes, ReadersOf(file), [.. PartiesOf(file)], file.Me?.Role == PartyRole.Consulted ? [] : [.. file.Answers.Select(it => WithDay(file, it))],
         [.. file.Entries.Where(file.Reads).Select(it => EntryOf(file, it))]);
 
     internal static CaseReader[] ReadersOf(CaseFile file) => [.. file.Officers.DistinctBy(static it => it.Member).Select(static it => new CaseReader(it.Name, it.Role))];
@@ -53,6 +53,11 @@ public sealed record CaseView(
         .Where(it => it == file.Me || (it.Role < PartyRole.Follower && file.Me?.Role is null or <= PartyRole.Party))
         .OrderBy(static it => it.Role)
         .Select(it => new CasePartyView(it.Side, it.Role, Knows(file, it) ? it.Name : "", it.DueAt, it.SettledAt, it.Outcome));
+
+    private static CaseAnswer WithDay(CaseFile file, CaseAnswer answer) => answer.Outcome != file.Terms.Promise ? answer : answer with
+    {
+        Day = file.Noted(CaseFile.Promised).ElementAtOrDefault(file.Answers.Count(it => it.Outcome == answer.Outcome && it.Version < answer.Version))?.Text,
+    };
 
     private static CaseEntryView EntryOf(CaseFile file, CaseEntry entry) => new(
         entry.At, entry.Step, entry.Word, entry.Side, entry.Side is null || Knows(file, file.Party(entry.Side)!) ? entry.AuthorName : "",
