@@ -99,6 +99,22 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task No_other_outcome_can_say_同意_while_a_part_is_not_a_yes()
+    {
+        var (id, bodies) = await BrokerPermitAsync();
+        Assert.Null(await SayAsync(bodies[1], id, PartAnswer.No, "通道太窄"));
+        Task<Refusal?> InformAsync(string decision) => Get<CaseService>().Take(
+            CaseCaller.Of(_above), id, new TakeCaseStep(NewId, CaseStep.Answer, null, null, null, Written with { Outcome = "informed", Decision = decision }));
+
+        foreach (var approval in new[] { "同意", "「同 意」", "经研究，原则同意施工", "材料齐全\n予以批准" })
+        {
+            Assert.Equal(Rulebook.PartsDisagree, await InformAsync(approval));
+        }
+
+        Assert.Null(await InformAsync("物业同意，消防不同意。加宽通道，同意后再施工"));
+    }
+
+    [Fact]
     public async Task Approval_takes_a_yes_except_for_what_the_organisation_grants_by_itself()
     {
         var (id, bodies) = await BrokerPermitAsync();

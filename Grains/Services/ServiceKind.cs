@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Grains.Cases;
 using Grains.Rules;
 using Grains.Text;
@@ -6,7 +7,7 @@ using Storage;
 namespace Grains.Services;
 
 /// <summary>办事 as a kind of case: agencies answer its parts, and the one answer follows from theirs.</summary>
-public sealed class ServiceKind(HubDatabase database) : IFeature, ICaseKind
+public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseKind
 {
     public const string Approved = "approved";
     public const string Refused = "refused";
@@ -29,7 +30,8 @@ public sealed class ServiceKind(HubDatabase database) : IFeature, ICaseKind
     private async Task<Refusal?> Quote(CaseFile file)
     {
         var outcome = file.Answers[^1].Outcome;
-        if (outcome == Approved && !await Parts.AllAgree(file, database))
+        if ((outcome == Approved || Approval().IsMatch(Folded.Whole(file.Answers[^1].Decision.Replace('\n', ';')).Text.Replace(" ", "", StringComparison.Ordinal)))
+            && !await Parts.AllAgree(file, database))
         {
             return Rulebook.PartsDisagree;
         }
@@ -37,4 +39,8 @@ public sealed class ServiceKind(HubDatabase database) : IFeature, ICaseKind
         file.Quote(Parts.Quotes(file, outcome == Refused ? Parts.No : Parts.YesIf));
         return null;
     }
+
+    /// <summary>A clause in which the desk itself approves, whichever outcome was ticked. 「物业同意」, 「不同意」 and 「同意后再办」 are none.</summary>
+    [GeneratedRegex(@"(^|[。,;!、])[\p{P}\p{S}]*((答复|结论|决定|意见|经研究|我们|现|已|原则上?|基本|予以)\p{P}*)*(同意|批准|准予)(?!后|与否|的|书)")]
+    private static partial Regex Approval();
 }
