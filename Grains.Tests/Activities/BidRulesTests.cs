@@ -16,6 +16,15 @@ public sealed class BidRulesTests
     }
 
     [Fact]
+    public void Criteria_that_are_equally_heaviest_break_a_tie_together_whichever_is_named_first()
+    {
+        BidCriterion[] criteria = [new("内容", 40), new("组织", 40), new("经费", 20)];
+        // All three total 70.
+        BidMarks[] marks = [new("a", "j", [9, 5, 7]), new("b", "j", [6, 9, 5]), new("c", "j", [5, 9, 7])];
+        Assert.Equal([new("b", 1, null), new("c", 2, 1), new BidStanding("a", 3, 2)], BidRules.Rank(criteria, marks, Array.Reverse));
+    }
+
+    [Fact]
     public void A_tie_goes_to_the_heaviest_criterion_and_then_to_a_draw()
     {
         // All three total 70.

@@ -160,6 +160,10 @@ public abstract partial class BookingSuite
 
     private static JsonSerializerOptions Unescaped { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    [Fact]
+    public async Task A_venue_at_0_0_is_refused() => Assert.Equal(Rulebook.VenuePlan, (await Get<VenueService>().Add(_keeper, new AddVenue(
+        NewId, _committee.Id, new VenuePlan(VenueKind.Centre, "活动室", "海淀大街", "", 40, 8 * 60, 21 * 60, true, false, new Coordinates(CoordinateSystem.Bd09, 0, 0))))).Refusal);
+
     private static Coordinates North(int metres) => new(CoordinateSystem.Wgs84, 39.98 + (metres / MetresInDegree), 116.3);
 
     private async Task<string> VenueAsync(bool approves = false, int metresNorth = 0) => (await Get<VenueService>().Add(_keeper, new AddVenue(

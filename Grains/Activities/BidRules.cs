@@ -30,14 +30,15 @@ public static class BidRules
     public static string[] Complete(IEnumerable<string> jurors, IReadOnlyCollection<string> units, IReadOnlyCollection<BidMarks> marks) =>
         [.. jurors.Where(juror => units.All(unit => marks.Any(it => it.Juror == juror && it.Unit == unit)))];
 
-    /// <summary>By total, then by the heaviest criterion (of several, the first named), then by lot.</summary>
+    /// <summary>By total, then by the heaviest criterion (where several weigh the same, by all of them together), then by lot.</summary>
     /// <param name="marks">Of the jurors who count.</param>
     /// <param name="draw">Shuffles the bids that are equal.</param>
     public static BidStanding[] Rank(IReadOnlyList<BidCriterion> criteria, IEnumerable<BidMarks> marks, Action<string[]> draw)
     {
-        var heaviest = criteria.Index().MaxBy(static it => it.Item.Weight).Index;
+        var heaviest = criteria.Max(static it => it.Weight);
+        BidCriterion[] tieBreak = [.. criteria.Select(it => it.Weight == heaviest ? it : it with { Weight = 0 })];
         var standings = new List<BidStanding>();
-        foreach (var equal in marks.GroupBy(static it => it.Unit).GroupBy(bid => (Sum(criteria, bid), bid.Sum(it => it.Marks[heaviest]))).OrderByDescending(static it => it.Key))
+        foreach (var equal in marks.GroupBy(static it => it.Unit).GroupBy(bid => (Sum(criteria, bid), Sum(tieBreak, bid))).OrderByDescending(static it => it.Key))
         {
             string[] units = [.. equal.Select(static it => it.Key)];
             draw(units);

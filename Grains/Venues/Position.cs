@@ -21,8 +21,8 @@ public readonly record struct Position(double Latitude, double Longitude)
 
     public static Position OfStored(long latitude, long longitude) => new(latitude / Stored, longitude / Stored);
 
-    /// <summary>Null: it is not on Earth, as when latitude and longitude of a place in China have changed places.</summary>
-    public static Position? Of(Coordinates? given) => given is not { Latitude: >= -90 and <= 90, Longitude: >= -180 and <= 180 } ? null : given.System switch
+    /// <summary>Null: it is not on Earth, as when latitude and longitude of a place in China have changed places. 0,0 is what tables say for "unknown".</summary>
+    public static Position? Of(Coordinates? given) => given is not { Latitude: >= -90 and <= 90, Longitude: >= -180 and <= 180 } or { Latitude: 0, Longitude: 0 } ? null : given.System switch
     {
         CoordinateSystem.Wgs84 => new Position(given.Latitude, given.Longitude),
         CoordinateSystem.Gcj02 => FromGcj02(given.Latitude, given.Longitude),
