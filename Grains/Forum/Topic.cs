@@ -19,6 +19,9 @@ public sealed record Topic(string Id, string Title, string NodeName, string Auth
     /// <summary>The text that opens a topic, and that its replies hang below.</summary>
     internal const long Opening = 1;
 
+    /// <summary>A word of the protocol: some list of topics has changed. It names no topic, because everybody may listen.</summary>
+    internal const string Notice = "topics";
+
     public static bool Is(string? id) => id?.StartsWith(Prefix, StringComparison.Ordinal) == true;
 }
 

@@ -36,7 +36,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
                     select {id}, {opening.Seq}, {by.Member}, coalesce(max(nth), 0) + 1, {opening.Seq}, {Worth.Nothing}, {now} from reflection where member = {by.Member}
                     on conflict do nothing
                     """)
-                .Answer(id);
+                .TellOpenPages(Topic.Notice, "").Answer(id);
     });
 
     /// <summary>The latest activity first.</summary>

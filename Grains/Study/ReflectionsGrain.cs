@@ -64,9 +64,18 @@ internal sealed partial class ReflectionsGrain(
         await ReadWithheld(thread, commands);
         var draft = thread.Begin(clock.Now());
         var answers = Array.ConvertAll(commands, command => doors[command.By.Member] is { } door ? Decide(command, door) : new RoomAnswer(Rulebook.NotFound));
-        return await Commit(thread, draft) is { } refusal
-            ? Array.ConvertAll(answers, answer => answer.Refusal is null ? new RoomAnswer(refusal, ClientId: answer.ClientId) : answer)
-            : answers;
+        if (await Commit(thread, draft) is { } refusal)
+        {
+            return Array.ConvertAll(answers, answer => answer.Refusal is null ? new RoomAnswer(refusal, ClientId: answer.ClientId) : answer);
+        }
+
+        // Nobody is to notice a flag.
+        if (Topic.Is(Id) && commands.Zip(answers).Any(static it => it is { First: Post or TakeBack or Hide or DecideAppeal, Second.Refusal: null }))
+        {
+            GrainFactory.Tell(MemberTelling.OpenPages, new Notice(Topic.Notice, ""));
+        }
+
+        return answers;
 
         RoomAnswer Decide(RoomCommand command, ThreadDoor door) => command switch
         {

@@ -37,6 +37,18 @@ public sealed class BookingTests(HubServer hub)
     }
 
     [Fact]
+    public async Task An_open_list_of_topics_hears_of_a_new_one_without_learning_which()
+    {
+        using var author = await hub.CallAsync(await hub.AddMemberAsync());
+        using var page = await HubSocket.OpenAsync(hub.Origin, author.Token, hub.Origin);
+        await page.InvokeAsync("WatchPages", "true");
+
+        (await author.PostAsync("/api/topics", $$"""{"requestId":"{{Moves.Request()}}","node":"{{Tenant.Branch}}","title":"班车","text":"改到七点半好不好"}""")).Expect(HttpStatusCode.OK);
+
+        await HearAsync(page, "");
+    }
+
+    [Fact]
     public async Task A_table_of_venues_is_taken_only_with_the_name_of_its_system()
     {
         using var officer = await hub.CallAsync(Tenant.Officer);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
+import { useOpenPage } from '@/activities/useOpenPage'
 import TextField from '@/member/cases/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import type { TopicPlace } from '@/shared/api/schema'
@@ -14,11 +15,15 @@ import { useList } from '@/shared/pages/useList'
 const { t, dayClock } = useFormat()
 const router = useRouter()
 const places = shallowRef<TopicPlace[]>([])
+let isPaged = false
 const list = useList(async (_, after) => {
+  isPaged = !!after
   const page = await get('/api/topics', { after })
   places.value = page.places
   return page
 })
+// Whoever has read on to older topics would lose their place.
+useOpenPage(['topics'], async () => isPaged || list.load())
 const form = ref<{ node: string; title: string; text: string }>()
 
 async function open(requestId: string) {
