@@ -42,6 +42,9 @@ useNotice(['correction'], load)
         {{ t(dispute ? 'minutes.own.up' : 'minutes.own.wrong') }}
       </button>
     </div>
+    <p v-if="data.correctedFrom" class="small quiet" data-testid="mark-before">
+      {{ t('minutes.own.before', { mark: t(`minutes.marks.${data.correctedFrom}`) }) }}
+    </p>
     <p v-if="dispute" class="small" role="status">
       {{ t(`minutes.own.${dispute.state}`, { t: date(dispute.dueAt) }) }} {{ dispute.answer }}
     </p>

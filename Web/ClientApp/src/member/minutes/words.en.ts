@@ -82,6 +82,7 @@ const words: typeof zh = {
     reason: 'Explanation (optional)',
     send: 'Send',
     open: 'Disputed. An answer is due by {t}.',
+    before: 'Before the correction: {mark}',
     applied: 'Corrected.',
     refused: 'Not corrected.',
   },

@@ -78,6 +78,7 @@ export default {
     reason: '说明（选填）',
     send: '提交',
     open: '有异议，{t}前答复。',
+    before: '更正前的记录：{mark}',
     applied: '已更正。',
     refused: '没有更正。',
   },

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { post } from '@/shared/api/http'
 import type { CandidateStep, OwnApplication, ScorePart } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import ActButton from './ActButton.vue'
 import PostFacts from './PostFacts.vue'
 import ScoreList from './ScoreList.vue'
@@ -40,6 +41,7 @@ const take = (step: CandidateStep, part?: ScorePart) => (requestId: string) =>
     <p class="small">{{ application.name }} · {{ application.statement }}</p>
     <p role="status"><b>{{ line }}</b></p>
     <p v-if="application.answer">{{ t('selections.answered', { text: application.answer }) }}</p>
+    <AppealLink v-if="!link && application.stage === 'notChosen'" />
     <ScoreList v-slot="{ score }" :scores="application.scores">
       <ActButton
         v-if="!score.dispute"

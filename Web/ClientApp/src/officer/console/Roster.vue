@@ -47,6 +47,7 @@ function about(it: RosterLine): string {
     it.unit !== props.room.brief.value?.nodeName && it.unit,
     it.expected ? filter.value === 'all' && term('presence', it.presence) : t('console.invited'),
     it.disputed && t('common.disputed'),
+    it.correctedFrom && t(`console.correctedFrom.${it.correctedFrom}`),
     it.category !== 'full' && term('category', it.category),
     it.category !== 'guest' && it.relation !== 'registered' && t('terms.unregistered'),
     it.granted && t('console.granted'),

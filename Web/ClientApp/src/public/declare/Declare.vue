@@ -15,6 +15,7 @@ import type { Category, Refusal } from '@/shared/api/wire'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'
+import AppealLink from '@/shared/pages/AppealLink.vue'
 import Status from './Status.vue'
 
 /** For people without an organisation, with a session or without: what they say of themselves waits at the county. */
@@ -75,7 +76,7 @@ onMounted(async () => {
 <template>
   <div class="page stack narrow">
     <h1>{{ t('declare.title') }}</h1>
-    <Status v-if="own" :status="own" />
+    <Status v-if="own" :status="own"><AppealLink v-if="own.state === 'answered'" /></Status>
     <section v-else-if="sent && !member" class="card stack" data-testid="declare-sent">
       <h2>{{ t('declare.sent') }}</h2>
       <p>{{ t('declare.keep') }}</p>

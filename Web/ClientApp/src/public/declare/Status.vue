@@ -22,6 +22,7 @@ const { t, dayClock } = useFormat()
     </p>
     <p v-if="status.branch">{{ t('declare.into', { branch: status.branch }) }}</p>
     <p v-if="status.answer">{{ status.answer }}</p>
+    <slot />
     <template v-if="status.number">
       <p class="small quiet">{{ t('declare.number') }}</p>
       <p class="figure" data-testid="declaration-number">{{ spaced(status.number) }}</p>
