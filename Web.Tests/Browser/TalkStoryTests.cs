@@ -48,6 +48,9 @@ public sealed class TalkStoryTests(DemoHub hub)
         await employer.GoAsync("/services/code");
         await employer.At("case-code").FillAsync(code);
         await employer.At("case-code-open").ClickAsync();
+        await employer.At("code-replace").ClickAsync();
+        await employer.At("code-replace-send").ClickAsync();
+        await Expect(employer.At("case-thread")).ToContainTextAsync("更换了查询码");
         await employer.At("mediations-accept").ClickAsync();
         await employer.At("mediation-step").ClickAsync();
         await Expect(phone.At("case")).ToHaveAttributeAsync("data-state", "agreed");

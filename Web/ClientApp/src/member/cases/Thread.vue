@@ -24,7 +24,7 @@ const text = (it: CaseEntryView) =>
 function deed({ step, word, author }: CaseEntryView) {
   const { kind } = props.view.summary
   const [side = '', outcome = ''] = word.split(' ')
-  if (step === 'own') return kindWord(kind, 'steps', word)
+  if (step === 'own') return word === 'newCode' ? t('cases.replace.done') : kindWord(kind, 'steps', word)
   if (step === 'close')
     return t(author ? 'cases.closedBy' : 'cases.closedAs', { how: t(`cases.endings.${word.toLowerCase()}`) })
   return t(`cases.did.${step}`, {

@@ -143,6 +143,20 @@ const words: typeof zh = {
     label: 'Code',
     open: 'Open',
   },
+  replace: {
+    code: {
+      title: 'Replace the code',
+      why: 'Whoever gave you this code has seen it. You can replace it with one that only you know.',
+      keep: 'Write down the new code first. The old one stops working, and a lost code can’t be recovered.',
+    },
+    link: {
+      title: 'Replace the link',
+      why: 'Whoever sent you this link has seen it. You can replace it with one that only you know.',
+      keep: 'Save the new link first. The old one stops working.',
+    },
+    confirm: 'Saved, replace it',
+    done: 'replaced their code',
+  },
   desk: {
     title: 'Cases',
     running: 'To do',

@@ -4,6 +4,7 @@ import { readCase } from '@/member/cases/api'
 import Case from '@/member/cases/Case.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import OwnCode from './OwnCode.vue'
 
 /** For people without an account. The code stays in this page: it is in no address and no storage. */
 const typed = ref('')
@@ -16,7 +17,8 @@ const { busy, refusal, submit } = useSubmit(async () => {
 
 <template>
   <div v-if="code" class="page narrow stack">
-    <Case :door="{ code }" heading="h1" />
+    <Case :key="code" :door="{ code }" heading="h1" />
+    <OwnCode kind="code" :code="code" @replaced="code = $event" />
   </div>
   <form v-else class="page narrow stack" @submit.prevent="submit">
     <h1>{{ $t('cases.code.title') }}</h1>

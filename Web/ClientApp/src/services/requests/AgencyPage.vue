@@ -6,6 +6,7 @@ import { isLasting } from '@/shared/api/refusal'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { usePolledByCode } from '@/shared/pages/usePolled'
+import OwnCode from '../cases/OwnCode.vue'
 import AgencyPart from './AgencyPart.vue'
 
 /** What a personal link opens. Its code stands behind the `#`, which a browser sends to nobody. */
@@ -42,5 +43,6 @@ watch(code, (next) => next && load())
         }}</RouterLink>
       </template>
     </template>
+    <OwnCode v-if="data" kind="link" :code="code" @replaced="$router.replace({ hash: `#${$event}` })" />
   </div>
 </template>
