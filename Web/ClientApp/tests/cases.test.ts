@@ -1,9 +1,11 @@
 import { mount, RouterLinkStub } from '@vue/test-utils'
 import { beforeAll, describe, expect, it } from 'vitest'
+import AnswerText from '@/member/cases/AnswerText.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import Thread from '@/member/cases/Thread.vue'
 import { withKinds } from '@/member/cases/kinds'
-import type { CaseEntryView, CaseSummary, CaseView } from '@/shared/api/schema'
+import CallSheet from '@/services/requests/CallSheet.vue'
+import type { CaseAnswer, CaseEntryView, CasePartyView, CaseSummary, CaseView } from '@/shared/api/schema'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 
 const global = { plugins: [i18n], stubs: { RouterLink: RouterLinkStub } }
@@ -19,7 +21,7 @@ function line(entry: Partial<CaseEntryView>) {
 
 beforeAll(async () => {
   await useLocale('en')
-  await withKinds(useWords(['cases']))
+  await withKinds(useWords(['cases', 'requests']))
 })
 
 describe('the thread of a case', () => {
@@ -43,5 +45,20 @@ describe('the list at a desk', () => {
       return mount(CaseRow, { props: { summary, to: '/', dated: true }, global }).text()
     }
     expect(row(0)).not.toBe(row(60_000))
+  })
+})
+
+describe('an answer', () => {
+  it('shows the promised day on its card', () => {
+    const answer = { outcome: '', at: 0, version: 1, day: '2026-11-20' } as CaseAnswer
+    const card = mount(AnswerText, { props: { answer, kind: 'suggestion' }, global })
+    expect(card.get('[data-testid=answer-promised]').text()).toMatch(/20.*2026/)
+  })
+  it('that came by phone has nothing ticked until the broker ticks it', () => {
+    const props = { id: 'cs-1', part: { name: '消防' } as CasePartyView, contacts: [] }
+    const stubs = { FormSheet: { template: '<form><slot /></form>' } }
+    const sheet = mount(CallSheet, { props, global: { ...global, stubs } })
+    const radios = sheet.findAll<HTMLInputElement>('[type=radio]')
+    expect(radios.map((it) => it.element.required && !it.element.checked)).toEqual([true, true, true, true])
   })
 })

@@ -15,6 +15,10 @@ const { kindWord } = useCaseWords()
       {{ kindWord(kind, 'outcomes', answer.outcome) }}
     </h3>
     <dl>
+      <template v-if="answer.day">
+        <dt class="small quiet">{{ t('cases.answer.day') }}</dt>
+        <dd data-testid="answer-promised">{{ date(answer.day) }}</dd>
+      </template>
       <template v-for="it in ['decision', 'findings', 'rule', 'remedy'] as const" :key="it">
         <dt class="small quiet">{{ t(`cases.answer.${it}`) }}</dt>
         <dd>{{ answer[it] }}</dd>

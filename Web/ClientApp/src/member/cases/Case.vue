@@ -72,7 +72,7 @@ defineExpose({ load })
       <Parts :view="view" />
       <Steps :view="view" :take="take" />
     </section>
-    <section v-if="view.answers.length" class="card stack" data-testid="case-answer">
+    <section v-if="view.answers.length" class="card main stack" data-testid="case-answer">
       <h2>{{ t('cases.answer.title') }}</h2>
       <AnswerText :answer="view.answers.at(-1)!" :kind="view.summary.kind" />
       <details v-if="earlier.length" class="fold">

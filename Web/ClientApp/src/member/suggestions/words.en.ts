@@ -20,7 +20,6 @@ const words: typeof zh = {
   back: 'Back to the chat',
   outcomes: { done: 'Done', planned: 'By a date', declined: 'Not adopted' },
   steps: { promised: 'promised it by this day', merged: 'merged a matching suggestion into this one' },
-  promised: 'Promised by {day}.',
   merge: 'Merge',
   mergeInto: 'Merge into',
   mergeHint: 'Its authors and followers move to that suggestion and get its answer. This cannot be undone.',

@@ -17,7 +17,6 @@ export default {
   back: '回到群聊',
   outcomes: { done: '已办', planned: '限期办', declined: '不采纳' },
   steps: { promised: '承诺在这天前办好', merged: '并入一条相同的建议' },
-  promised: '承诺{day}前办好。',
   merge: '合并',
   mergeInto: '并入哪一条',
   mergeHint: '提出人和关注的人都会转到那一条，一起收到答复。合并后不能分开。',

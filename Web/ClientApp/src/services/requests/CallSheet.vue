@@ -11,7 +11,7 @@ import { ANSWERS } from './answers'
 /** An agency's answer that came by phone: what it was, who gave it and when. */
 const props = defineProps<{ id: string; part: CasePartyView; contacts: AgencyContact[] }>()
 const emit = defineEmits<{ close: []; done: [] }>()
-const answer = ref<PartAnswer>('yes')
+const answer = ref<PartAnswer>()
 const text = ref('')
 const who = ref(props.contacts.length === 1 ? props.contacts[0]!.name : '')
 const at = ref(toField(serverNow()))
@@ -19,7 +19,7 @@ const at = ref(toField(serverNow()))
 async function send(requestId: string) {
   const call = {
     agency: props.part.side,
-    answer: answer.value,
+    answer: answer.value!,
     text: text.value,
     who: who.value,
     at: fromField(at.value),
@@ -39,11 +39,12 @@ async function send(requestId: string) {
   >
     <div class="choices" role="radiogroup" :aria-label="$t('requests.call.title')">
       <label v-for="it in ANSWERS" :key="it" class="choice">
-        <input v-model="answer" type="radio" name="answer" :value="it" />
+        <input v-model="answer" type="radio" name="answer" :value="it" required />
         <span>{{ $t(`requests.parts.${it}`) }}</span>
       </label>
     </div>
     <TextField
+      v-if="answer"
       v-model="text"
       :label="$t(`requests.say.${answer}`)"
       :optional="answer === 'yes'"

@@ -2,7 +2,6 @@
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
-import { useCaseWords } from '@/member/cases/useCaseWords'
 import Similar from '@/member/suggestions/Similar.vue'
 import { get, post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
@@ -11,18 +10,14 @@ import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
 import { useLoaded } from '@/shared/pages/useLoaded'
 
-/** The part of a suggestion's page that other cases don't have: the promised day, following and merging. */
+/** The part of a suggestion's page that other cases don't have: following and merging. */
 const props = defineProps<{ view: CaseView; code?: string }>()
 const emit = defineEmits<{ changed: [] }>()
 const { id } = props.view.summary
 const router = useRouter()
-const { lastDay } = useCaseWords()
 const { data, load } = useLoaded(() => get('/api/suggestions/{id}', { id }))
 watch(() => props.view, load)
 const follows = computed(() => props.view.parties.some((it) => it.role === 'follower'))
-const promised = computed(
-  () => props.view.summary.state === 'accepted' && props.view.answers.at(-1)?.outcome === 'planned',
-)
 const into = ref<string>()
 
 async function merge(requestId: string) {
@@ -38,12 +33,11 @@ const unfollow = useSubmit(async (requestId) => {
 
 <template>
   <section
-    v-if="data && (follows || promised || data.mergedInto || data.mayMergeInto.length)"
+    v-if="data && (follows || data.mergedInto || data.mayMergeInto.length)"
     class="card stack"
     data-testid="suggested"
   >
     <p v-if="follows" class="text">{{ data.text }}</p>
-    <p v-if="promised">{{ $t('suggestions.promised', { day: lastDay(view.dueAt) }) }}</p>
     <RouterLink
       v-if="data.mergedInto"
       :to="casePath(data.mergedInto)"
