@@ -38,4 +38,9 @@ nav {
 a.slim {
   padding-inline: 12px;
 }
+a.slim[aria-current] {
+  border-color: var(--ink);
+  background: var(--ink);
+  color: var(--paper);
+}
 </style>

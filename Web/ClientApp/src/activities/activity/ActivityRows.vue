@@ -2,6 +2,7 @@
 import type { ActivityBrief } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import { statusOf } from './status'
+import RowLink from '../RowLink.vue'
 
 defineProps<{ activities: ActivityBrief[] }>()
 const { t, dayClock } = useFormat()
@@ -18,9 +19,7 @@ const facts = (it: ActivityBrief) => [
   <ul class="list">
     <li v-for="it in activities" :key="it.id">
       <p class="spread">
-        <RouterLink class="link" :to="`/activities/all/${it.id}`" data-testid="activity-link">{{
-          it.title
-        }}</RouterLink>
+        <RowLink :to="`/activities/all/${it.id}`" data-testid="activity-link">{{ it.title }}</RowLink>
         <span v-if="it.placed !== undefined && it.state === 'open'" class="tag ink">{{
           t(it.placed ? 'activity.signedUp' : 'activity.waits')
         }}</span>

@@ -81,7 +81,7 @@ const openRoom = () =>
             {{ t('activity.leave') }}
           </button>
         </p>
-        <p v-else-if="isOpen && activity.may.joins && now < it.endsAt">
+        <p v-else-if="isOpen && activity.may.joins && now < it.endsAt" class="row">
           <button
             type="button"
             class="button"

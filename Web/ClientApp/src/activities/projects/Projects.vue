@@ -9,6 +9,7 @@ import Tabs from '../Tabs.vue'
 import { useOpenPage } from '../useOpenPage'
 import OfferSheet from './OfferSheet.vue'
 import ProjectTag from './ProjectTag.vue'
+import RowLink from '../RowLink.vue'
 
 const { t } = useFormat()
 const { data, refusal, load } = useLoaded(() => get('/api/projects'))
@@ -36,9 +37,7 @@ const offering = ref(false)
     <ul v-else class="card list">
       <li v-for="it in data.projects" :key="it.id">
         <p class="spread">
-          <RouterLink class="link" :to="`/activities/projects/${it.id}`" data-testid="project-link">{{
-            it.title
-          }}</RouterLink>
+          <RowLink :to="`/activities/projects/${it.id}`" data-testid="project-link">{{ it.title }}</RowLink>
           <ProjectTag :project="it" />
         </p>
         <p class="small quiet">

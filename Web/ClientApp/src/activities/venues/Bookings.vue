@@ -94,4 +94,7 @@ function cancel({ id, purpose, isOurs }: BookingView, time?: TimeRange) {
   display: grid;
   gap: 4px;
 }
+.booking > p:has(.button) {
+  margin-top: 8px;
+}
 </style>

@@ -37,7 +37,7 @@ const facts = computed(() => {
 
 <template>
   <div class="page narrow stack">
-    <RouterLink class="link small" to="/activities/venues">{{ t('venues.all') }}</RouterLink>
+    <RouterLink class="link" to="/activities/venues">‹ {{ t('venues.all') }}</RouterLink>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.plan.name }}</h1>

@@ -12,6 +12,7 @@ import ImportSheet from './ImportSheet.vue'
 import { rowsOf, type Point } from './near'
 import PlanSheet from './PlanSheet.vue'
 import { useVenueWords } from './useVenueWords'
+import RowLink from '../RowLink.vue'
 
 const PAGE = 20
 const { t } = useFormat()
@@ -76,9 +77,7 @@ function locate() {
       <ul v-else class="card list">
         <li v-for="it in rows.slice(0, shown)" :key="it.id">
           <p class="spread">
-            <RouterLink class="link" :to="`/activities/venues/${it.id}`" data-testid="venue-link">{{
-              it.name
-            }}</RouterLink>
+            <RowLink :to="`/activities/venues/${it.id}`" data-testid="venue-link">{{ it.name }}</RowLink>
             <span v-if="it.closed" class="tag">{{ t('venues.closed') }}</span>
             <span v-else-if="it.metres !== undefined" class="small figure">{{ distance(it.metres) }}</span>
           </p>
