@@ -33,7 +33,7 @@ useNotice(['case'], list.load)
 <template>
   <div class="page narrow stack">
     <h1>{{ t('cases.title') }}</h1>
-    <nav class="entries" :aria-label="t('cases.title')">
+    <nav class="entries" :class="{ brief: items?.length }" :aria-label="t('cases.title')">
       <RouterLink
         v-for="it in entries"
         :key="it.path"
@@ -42,7 +42,7 @@ useNotice(['case'], list.load)
         :data-testid="`entry-${it.path.split('/').at(-1)}`"
       >
         <b>{{ it[locale][0] }}</b>
-        <span class="small quiet">{{ it[locale][1] }}</span>
+        <span class="small quiet purpose">{{ it[locale][1] }}</span>
       </RouterLink>
     </nav>
     <h2>{{ t('cases.mine') }}</h2>
@@ -82,5 +82,29 @@ useNotice(['case'], list.load)
   gap: 4px;
   color: inherit;
   text-decoration: none;
+  border: 1px solid var(--line);
+}
+.entries > a:hover {
+  border-color: var(--edge);
+}
+@media (min-width: 768px) {
+  nav.entries {
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
+  }
+}
+/* On a phone, whoever has cases sees them without scrolling. */
+@media (max-width: 767px) {
+  .brief {
+    grid-template-columns: repeat(auto-fill, minmax(6.25rem, 1fr));
+    gap: 8px;
+  }
+  .brief > a {
+    align-content: center;
+    padding: 12px 4px;
+    text-align: center;
+  }
+  .brief .purpose {
+    display: none;
+  }
 }
 </style>

@@ -77,7 +77,7 @@ const taking = useSubmit(() => props.ask('take-over', { id: id.value }).then(loa
       </template>
     </div>
     <div class="stack">
-      <button type="button" class="button slim back" @click="id = ''">{{ t('nav.back') }}</button>
+      <button type="button" class="link back" @click="id = ''">{{ t('nav.back') }}</button>
       <StateBlock v-if="!chosen" :text="t('sealed.choose')" />
       <section v-else-if="chosen.register" class="card stack lists">
         <h2>{{ chosen.label }}</h2>

@@ -6,6 +6,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
 import Own from './Own.vue'
+import RowLink from '@/activities/RowLink.vue'
 
 const { t, day, clock } = useFormat()
 const { data, refusal, load } = useLoaded(() => get('/api/appointments'))
@@ -26,9 +27,9 @@ useOpenPage(['slots', 'activity', 'case'], load)
       <ul v-else class="card list">
         <li v-for="it in data.days" :key="it.id">
           <p class="spread">
-            <RouterLink class="link" :to="`/services/appointments/${it.id}`" data-testid="duty-link">{{
+            <RowLink :to="`/services/appointments/${it.id}`" data-testid="duty-link">{{
               it.agencyName
-            }}</RouterLink>
+            }}</RowLink>
             <span class="tag">{{
               it.free ? t('appointments.free', { n: it.free }) : t('appointments.full')
             }}</span>

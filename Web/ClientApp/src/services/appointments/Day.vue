@@ -35,7 +35,7 @@ const wait = (waits: boolean) =>
 
 <template>
   <div class="page narrow stack">
-    <RouterLink class="link small" to="/services/appointments">{{ t('appointments.all') }}</RouterLink>
+    <RouterLink class="link" to="/services/appointments">‹ {{ t('appointments.all') }}</RouterLink>
     <Pending v-if="!data" :refusal="refusal" @retry="load" />
     <template v-else>
       <h1>{{ data.day.agencyName }}</h1>

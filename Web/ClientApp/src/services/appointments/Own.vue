@@ -39,13 +39,10 @@ const dispute = () =>
       <p data-testid="appointment-number">{{ t('appointments.number', { number: appointment.number }) }}</p>
       <fieldset v-if="appointment.papers.length">
         <legend class="legend">{{ t('appointments.papers') }}</legend>
-        <div class="choices">
-          <label v-for="it in appointment.papers" :key="it" class="choice"
-            ><input v-model="ticked" type="checkbox" :value="it" data-testid="paper" @change="tick" /><span>{{
-              it
-            }}</span></label
-          >
-        </div>
+        <label v-for="it in appointment.papers" :key="it" class="paper">
+          <input v-model="ticked" type="checkbox" :value="it" data-testid="paper" @change="tick" />
+          {{ it }}
+        </label>
       </fieldset>
       <p v-if="appointment.startsAt > serverNow()">
         <button type="button" class="button slim soft" data-testid="appointment-cancel" @click="cancel">
@@ -74,3 +71,18 @@ const dispute = () =>
     </ConfirmSheet>
   </section>
 </template>
+
+<style scoped>
+.paper {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  min-height: 2.75rem;
+}
+.paper input {
+  flex: none;
+  width: 1.25rem;
+  height: 1.25rem;
+  accent-color: var(--ink);
+}
+</style>
