@@ -46,6 +46,10 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         Assert.True(await _it.Get<DistrictTotals>().IsWide(_it.Root.Path));
         Assert.Equal(fromFacts, await PagesAsync());
         await RoundAsync();
+
+        // The oldest month on offer was counted before anybody asked.
+        Assert.True(await OldestAsOfAsync() < hub.Clock.GetUtcNow() - TimeSpan.FromMinutes(1));
+        await RoundAsync();
         Assert.Equal(0, await RoundAsync());
 
         // A page does not go back to the facts, and says how old it is.
@@ -59,6 +63,12 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
         // The enterprise's district, and the visitor's.
         Assert.Equal(2, await RoundAsync());
         Assert.Equal(worked + 1, await WorkedAsync());
+
+        // There, a month long past is counted again only once somebody has looked at it.
+        Assert.Equal(0, await RoundAsync());
+        Assert.True(await OldestAsOfAsync() < before);
+        Assert.Equal(2, await RoundAsync());
+        Assert.True(await OldestAsOfAsync() > before);
 
         await GatherAsync(_branches[1]);
         Assert.Null(await _it.Get<CommandRunner>().Run(new Changes().TouchDuties(_branches[1].Id)));
@@ -123,6 +133,8 @@ public abstract partial class DistrictSuite(GrainsOverStorage hub)
     }
 
     private Task<FigureParts> AttendanceAsync() => _it.Get<Catalogue>().Parts(DutyQueries.Attendance, Root, Period.Of(Cycle.Quarter, _it.Today), 0);
+
+    private async Task<DateTimeOffset> OldestAsOfAsync() => (await _it.Get<Catalogue>().Figures(Root, Period.Of(Cycle.Month, _it.Today).AndBefore().ElementAt(12))).AsOf;
 
     private async Task<int> WorkedAsync() => (await _it.Get<GapLists>().Counts(_it.Root.Path)).Counts.Sum(static it => it.Cells.Sum(static cell => cell.Worked));
 

@@ -11,7 +11,7 @@ namespace Grains.Districts;
 /// the audit, the tree's changes and the books of duties. A hub without a very large tree has no districts, and counts nothing.
 /// </summary>
 public sealed partial class DistrictKeeper(
-    CommandRunner commands, HubDatabase database, DistrictTotals totals, IEnumerable<ITallies> features, HubCalendar calendar, TimeProvider clock, ILogger<DistrictKeeper> log)
+    CommandRunner commands, HubDatabase database, IEnumerable<ITallies> features, HubCalendar calendar, TimeProvider clock, ILogger<DistrictKeeper> log)
     : IFeature, IDueSource
 {
     /// <summary>However busy a district is, it is counted at most this often.</summary>
@@ -20,6 +20,9 @@ public sealed partial class DistrictKeeper(
 
     /// <summary>Some counts change with the date alone, such as who has not been seen for six months.</summary>
     private static readonly TimeSpan Oldest = TimeSpan.FromDays(1);
+
+    /// <summary>A settled count waits this long, unless somebody looks at it or its district gains or loses an organisation.</summary>
+    private static readonly TimeSpan SettledRest = TimeSpan.FromDays(30);
 
     private Task _running = Task.CompletedTask;
     private long? _woken;
@@ -49,10 +52,12 @@ public sealed partial class DistrictKeeper(
             return 0;
         }
 
-        Tally[] tallies = [.. features.SelectMany(it => it.Ready(calendar.DateOf(now))).Concat(totals.AskedSince(now - Oldest)).DistinctBy(static it => it.Name)];
+        var tallies = features.SelectMany(it => it.Ready(calendar.DateOf(now))).DistinctBy(static it => it.Name).ToArray();
+        var names = tallies.ToLookup(static it => it.Settled, static it => it.Name);
         var good = (await database.Query<(string, string)>($"""
             select t.path, t.name from district d join district_tally t on t.path = d.path
-            where t.name in {tallies.Select(static it => it.Name).ToArray()} and t.at > {now - Oldest} and (t.at > d.touched_at or t.at > {now - Rest})
+            where t.due = 0 and (t.name in {names[false].ToArray()} and t.at > {now - Oldest} and (t.at > d.touched_at or t.at > {now - Rest})
+                or t.name in {names[true].ToArray()} and (t.at > d.touched_at or t.at > {now - SettledRest}))
             """)).ToHashSet();
         var counted = 0;
         foreach (var (path, alone) in districts.Where(district => tallies.Any(it => !good.Contains((district.Path, it.Name)))))
@@ -67,12 +72,8 @@ public sealed partial class DistrictKeeper(
             await (rested?.Invoke(clock.GetElapsedTime(started)) ?? Task.CompletedTask);
         }
 
-        // What nobody has asked for since is counted anew if somebody does.
-        if (counted > 0)
-        {
-            await commands.Run(new Changes().May($"delete from district_tally where at < {now - (Oldest * 2)}"));
-        }
-
+        // What no page offers is not renewed, so it is not kept either.
+        await database.Execute($"delete from district_tally where at < {now - Rest} and not (name in {Array.ConvertAll(tallies, static it => it.Name)})");
         return counted;
     }
 
@@ -115,10 +116,15 @@ public sealed partial class DistrictKeeper(
                 union select from_node {changed} union select to_node {changed} union select subject {changed}
                 union select node from duty_book where reckoned_at >= {was.At - Round})
             """);
+        var reshaped = kinds.Contains("Recount") || cut.Count == 0 ? [.. cut.Keys] : await database.Query<string>($"""
+            select path from node where id in (
+                select from_node {changed} and kind = 'Node' union select to_node {changed} and kind = 'Node' union select subject {changed} and kind = 'Node')
+            """);
         string[] gone = [.. stored.Except(cut).Select(static it => it.Key)];
         await commands.Run(new Changes()
             .Must($"update district_run set entry = {entry}, seq = {seq}, at = {now} where at = {was.At} and seq = {was.Seq}")
             .Then(gone.Aggregate(new Changes(), static (all, path) => all.May($"delete from district where path = {path}").May($"delete from district_tally where path = {path}")))
+            .Then(reshaped.Select(DistrictOf).OfType<string>().Distinct().Aggregate(new Changes(), static (all, path) => all.May($"update district_tally set due = 1 where path = {path}")))
             .Insert(
                 $"district (path, alone, touched_at)", touched.Select(DistrictOf).OfType<string>().Union(cut.Except(stored).Select(static it => it.Key)),
                 path => $"{path}, {cut[path]}, {now}", $"on conflict (path) do update set touched_at = excluded.touched_at"));

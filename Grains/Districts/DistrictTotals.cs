@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text.Json;
 using Grains.Coverage;
 using Grains.Time;
@@ -12,9 +11,6 @@ namespace Grains.Districts;
 /// </summary>
 public sealed class DistrictTotals(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
 {
-    private const int AskedMost = 64;
-    private readonly ConcurrentDictionary<string, (Tally Tally, DateTimeOffset At)> _asked = [];
-
     public async Task<bool> IsWide(string path, CancellationToken cancellation = default) =>
         await database.First<bool>($"select alone from district where path = {path}", cancellation);
 
@@ -41,27 +37,19 @@ public sealed class DistrictTotals(CommandRunner commands, HubDatabase database,
         return [.. lines.Take(size)];
     }
 
-    /// <summary>What people have looked at lately, such as an old period, is kept up to date like what is always ready.</summary>
-    internal IEnumerable<Tally> AskedSince(DateTimeOffset since) => _asked.Values.Where(it => it.At >= since).Select(static it => it.Tally);
-
     internal static Stretch StretchOf(string path, bool alone) => alone ? Stretch.Alone(path) : path;
 
     internal static Changes Store(Tally tally, IEnumerable<(string Path, string Body)> counts, DateTimeOffset at) => new Changes().Insert(
         $"district_tally (name, path, body, at)", counts, it => $"{tally.Name}, {it.Path}, {it.Body}, {at}",
-        $"on conflict (name, path) do update set body = excluded.body, at = excluded.at");
+        $"on conflict (name, path) do update set body = excluded.body, at = excluded.at, due = 0");
 
     private async Task<Tallied<T>> Kept<T>(string path, Tally<T> tally, CancellationToken cancellation)
     {
         var now = clock.Now();
-        _asked[tally.Name] = (tally, now);
-        if (_asked.Count > AskedMost)
-        {
-            _asked.TryRemove(_asked.MinBy(static it => it.Value.At).Key, out _);
-        }
-
         // A count that nothing has touched is as good as one made when the keeper last looked.
-        var rows = await database.Query<(string Path, bool Alone, string? Body, long AsOf)>($"""
-            select d.path, d.alone, t.body, case when t.at <= d.touched_at or t.at > r.at then t.at else r.at end
+        var rows = await database.Query<(string Path, bool Alone, string? Body, long AsOf, bool Stale)>($"""
+            select d.path, d.alone, t.body, case when t.at <= d.touched_at or t.at > r.at then t.at else r.at end,
+                case when t.due = 0 and t.at <= d.touched_at then 1 else 0 end
             from district d cross join district_run r left join district_tally t on t.name = {tally.Name} and t.path = d.path
             where d.path >= {path} and d.path < {Paths.End(path)} order by d.path
             """, cancellation);
@@ -74,6 +62,11 @@ public sealed class DistrictTotals(CommandRunner commands, HubDatabase database,
         if (first.Count > 0)
         {
             await commands.Run(Store(tally, first.Select(static it => (it.Key, it.Value)), now));
+        }
+
+        if (tally.Settled && rows.Where(static it => it.Stale).Select(static it => it.Path).ToArray() is [_, ..] stale)
+        {
+            await database.Execute($"update district_tally set due = 1 where name = {tally.Name} and path in {stale}", cancellation);
         }
 
         return new Tallied<T>(

@@ -21,6 +21,9 @@ public readonly record struct Stretch(string From, string To)
 /// <param name="Name">Is stored with the count. Give it a new one when the count changes its form.</param>
 public abstract record Tally(string Name)
 {
+    /// <summary>Of a period long past, which seldom changes and is seldom looked at.</summary>
+    public bool Settled { get; init; }
+
     internal abstract Task<string> Body(Stretch stretch, DateTimeOffset now);
 }
 
@@ -38,6 +41,6 @@ public sealed record Tallied<T>(DateTimeOffset AsOf, (Stretch Stretch, T Count)[
 /// <summary>A feature whose pages add up a subtree.</summary>
 public interface ITallies
 {
-    /// <summary>What is counted before anybody asks.</summary>
+    /// <summary>Everything that its pages offer, so that it is counted before anybody asks.</summary>
     IEnumerable<Tally> Ready(DateOnly today);
 }

@@ -17,6 +17,8 @@ public sealed class LedgerQueries(
     HubDatabase database, DutyBooks books, DutyQueries duties, DutyPolicies policies, GatheringQueries gatherings, MinutesService minutes, DuesDesk dues, ResultService results,
     DistrictTotals districts, BranchAuditQueries audits, HubCalendar calendar, TimeProvider clock) : IFeature, ITallies
 {
+    private const int YearsOffered = 5;
+
     /// <summary>Those who keep the files, and an auditor until the last finding is closed.</summary>
     public async Task<bool> MayRead(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) is null || await audits.Conducts(by, node.Id);
 
@@ -55,12 +57,15 @@ public sealed class LedgerQueries(
             [.. (await districts.Read(node.Path, ResultsOf(year))).Counts.SelectMany(static it => it)]);
     }
 
-    IEnumerable<Tally> ITallies.Ready(DateOnly today) => [ResultsOf(Period.Of(Cycle.Year, today)), ResultsOf(Period.Of(Cycle.Year, today).Previous)];
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => Period.Of(Cycle.Year, today).AndBefore().Take(YearsOffered).Select(ResultsOf);
 
     private Tally<IReadOnlyList<ResultCount>> ResultsOf(Period year) => new($"results {year.Id}", (stretch, _) => database.Query<ResultCount>($"""
         select n.id as node, n.name, count(*) as count from node n join result r on r.node = n.id
         where {stretch.Holds} and r.state = 'Confirmed' and r.day between {year.First} and {year.Last} group by n.path, n.id, n.name order by n.path
-        """));
+        """))
+    {
+        Settled = year.IsLongPast(calendar.DateOf(clock.Now())),
+    };
 
     private async Task<LedgerGathering[]> Gatherings(NodeRow node, IReadOnlyList<HeldGathering> held)
     {

@@ -23,6 +23,9 @@ public sealed class Shares(DateTimeOffset asOf, ILookup<Definition, NodeShare> s
 public sealed class FigureShares(HubDatabase database, IEnumerable<IFigures> features, StatedFigures stated, DistrictTotals districts, HubCalendar calendar, TimeProvider clock)
     : IFeature, ITallies
 {
+    /// <summary>How far back the pages of figures and of assessments let people go.</summary>
+    private static readonly (Cycle Cycle, int Periods)[] Offered = [(Cycle.Month, 13), (Cycle.Quarter, 5), (Cycle.HalfYear, 8), (Cycle.Year, 3)];
+
     /// <summary>Who counts which figure.</summary>
     internal Dictionary<Definition, IFigures> Counters { get; } = features.SelectMany(static feature => feature.Defines.Select(it => (it, feature))).ToDictionary();
 
@@ -52,9 +55,8 @@ public sealed class FigureShares(HubDatabase database, IEnumerable<IFigures> fea
         return new Shares(asOf, found.ToLookup(static it => it.Figure, static it => it.Share));
     }
 
-    /// <summary>The running periods of every length, and the ones before them.</summary>
-    IEnumerable<Tally> ITallies.Ready(DateOnly today) => Enum.GetValues<Cycle>()
-        .SelectMany(cycle => new[] { Period.Of(cycle, today), Period.Of(cycle, today).Previous }).SelectMany(it => new[] { TallyOf(it, said: false), TallyOf(it, said: true) });
+    IEnumerable<Tally> ITallies.Ready(DateOnly today) => Offered
+        .SelectMany(it => Period.Of(it.Cycle, today).AndBefore().Take(it.Periods)).SelectMany(it => new[] { TallyOf(it, said: false), TallyOf(it, said: true) });
 
     /// <param name="said">What members state, which is the same all through a year.</param>
     private Tally<DistrictSum[]> TallyOf(Period period, bool said) => new(said ? $"stated {period.First.Year}" : NameOf(period), async (stretch, _) =>
@@ -63,7 +65,10 @@ public sealed class FigureShares(HubDatabase database, IEnumerable<IFigures> fea
         var shares = await Exact([.. Counters.Where(it => it.Value.AddsUp && (it.Value == stated) == said).Select(static it => it.Key)], stretch, period, false, default);
         return [.. shares.GroupBy(it => (it.Figure.Id, OfBranches: !committees.Contains(it.Share.Node), it.Share.Unmeasured), static it => it.Share).Select(static same =>
             new DistrictSum(same.Key.Id, same.Key.OfBranches, same.Key.Unmeasured, same.Sum(static it => it.Numerator), same.Sum(static it => it.Denominator)))];
-    });
+    })
+    {
+        Settled = (said ? Period.Of(Cycle.Year, period.First) : period).IsLongPast(calendar.DateOf(clock.Now())),
+    };
 
     // Some figures are counted differently once their period is over.
     private string NameOf(Period period) => period.Ends(calendar) > clock.Now() ? $"running {period.Id}" : $"figures {period.Id}";

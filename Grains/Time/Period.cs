@@ -49,6 +49,12 @@ public readonly partial record struct Period
 
     public bool Holds(DateOnly day) => day >= First && day <= Last;
 
+    /// <summary>The period that followed this one is over too.</summary>
+    public bool IsLongPast(DateOnly today) => Next.Last < today;
+
+    /// <summary>This period and the ones before it, the latest first and without an end.</summary>
+    public IEnumerable<Period> AndBefore() => Enumerable.InfiniteSequence(0, -(int)Cycle).Select(Shifted);
+
     /// <summary>The periods of a cycle that end within this one.</summary>
     public IEnumerable<Period> Parts(Cycle cycle)
     {
@@ -64,6 +70,8 @@ public readonly partial record struct Period
     public DateTimeOffset Ends(HubCalendar calendar) => Next.Begins(calendar);
 
     public override string ToString() => Id;
+
+    private Period Shifted(int months) => new(Cycle, First.AddMonths(months));
 
     [GeneratedRegex(@"^2[0-9]{3}(-((?<month>0[1-9]|1[0-2])|Q(?<quarter>[1-4])|H(?<half>[12])))?\z")]
     private static partial Regex Form();

@@ -2,7 +2,7 @@
 import { today } from './pages'
 import { useWords } from './useWords'
 
-/** The running half-year and the seven before it. */
+/** The running half-year and the seven before it. In a very large tree, FigureShares keeps these counted. */
 const period = defineModel<string>({ required: true })
 const { half } = useWords()
 const running = Number(today().slice(0, 4)) * 2 + (today().slice(5, 7) > '06' ? 1 : 0)

@@ -7,6 +7,7 @@ import { usePeriodName } from './usePeriodName'
 const model = defineModel<string>({ required: true })
 const { t } = useFormat()
 const nameOf = usePeriodName()
+// In a very large tree, FigureShares keeps these counted.
 const OFFERED = [
   ['month', 13],
   ['quarter', 5],
