@@ -1,6 +1,9 @@
 using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.OpenApi;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
@@ -13,14 +16,21 @@ public sealed class ApiDocumentTests(HubServer hub)
     [Fact]
     public async Task The_client_knows_the_API_as_it_is()
     {
-        using var caller = await hub.SignInAsync(Tenant.Member);
-        var told = (await caller.GetAsync("/api/openapi.json")).Expect(HttpStatusCode.OK).Text + "\n";
+        var document = await hub.Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
+        var told = await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1) + "\n";
         if (Environment.GetEnvironmentVariable("HUB_WRITE_GOLDEN") == "1")
         {
             await File.WriteAllTextAsync(Known(), told);
         }
 
         Assert.Equal(await File.ReadAllTextAsync(Known()), told);
+    }
+
+    [Fact]
+    public async Task The_hub_serves_the_document_that_the_client_knows()
+    {
+        using var caller = await hub.CallAsync(Tenant.Member);
+        Assert.Equal(await File.ReadAllTextAsync(Known()), (await caller.GetAsync("/api/openapi.json")).Expect(HttpStatusCode.OK).Text);
     }
 
     [Fact]

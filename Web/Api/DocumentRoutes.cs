@@ -1,12 +1,8 @@
-using System.Text;
 using Grains.Rules;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.OpenApi;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.OpenApi;
 using Scalar.AspNetCore;
 using Web.Admin;
 
@@ -23,15 +19,14 @@ public sealed class DocumentRoutes : IRoutes
     private const string Start =
         "Scalar.createApiReference('#page', { url: '/api/openapi.json', withDefaultFonts: false, telemetry: false, showDeveloperTools: 'never', hideClientButton: true, agent: { disabled: true }, mcp: { disabled: true } })";
 
-    private static byte[]? _document;
-
     public void Map(IEndpointRouteBuilder api)
     {
         // Operators set up webhooks, and are often no members.
         var docs = api.MapGroup("").AllowAnonymous().ExcludeFromDescription().AddEndpointFilter(static async (call, next) =>
             call.HttpContext is var context && (context.User.Identity?.IsAuthenticated == true || (await context.AuthenticateAsync(OperatorHandler.Name)).Succeeded)
                 ? await next(call) : Answers.Refused(Rulebook.NotSignedIn));
-        docs.MapGet("/openapi.json", Document);
+        // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
+        docs.MapGet("/openapi.json", static () => Results.Stream(typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!, "application/json"));
         docs.MapGet("/reference", static (HttpContext context) =>
         {
             // It sets its styles itself.
@@ -45,12 +40,5 @@ public sealed class DocumentRoutes : IRoutes
             (context.Response.Headers.ContentEncoding, context.Response.Headers.CacheControl) = ("gzip", "private, max-age=3600");
             return Results.Stream(typeof(ScalarOptions).Assembly.GetManifestResourceStream("ScalarStaticAssets.scalar.js")!, "text/javascript");
         });
-    }
-
-    /// <summary>Made when it is first asked for, because that takes a second and most hubs never are.</summary>
-    private static async Task<IResult> Document([FromKeyedServices("v1")] IOpenApiDocumentProvider provider, CancellationToken cancellation)
-    {
-        _document ??= Encoding.UTF8.GetBytes(await (await provider.GetOpenApiDocumentAsync(cancellation)).SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1, cancellation));
-        return Results.Bytes(_document, "application/json");
     }
 }
