@@ -9,13 +9,14 @@ namespace Bench.Desks;
 /// <summary>What 工作台 and a form cost.</summary>
 /// <param name="BusyP95Ms">The root's desk while the hub still works out the duties of what was imported.</param>
 /// <param name="CityP95Ms">The desk of a secretary who has to act for everything between the city and its branches.</param>
-/// <param name="FiguresMs">The first look at the root's figures of a period; likewise its coverage and its assessment.</param>
+/// <param name="FiguresMs">The first look at the root's figures of a period; likewise of the oldest month on offer, its coverage, list C and its assessment.</param>
 /// <param name="IssueS">Issuing a form to all branches of one city.</param>
 /// <param name="SendS">From its deadline until all of them have sent themselves.</param>
 internal sealed record DeskFigures(
-    int Nodes, int Members, double BusyP95Ms, double RootP50Ms, double RootP95Ms, double CityP95Ms, double FiguresMs, double CoverageMs, double AssessmentMs, int Branches, double IssueS, double SendS);
+    int Nodes, int Members, double BusyP95Ms, double RootP50Ms, double RootP95Ms, double CityP95Ms, double FiguresMs, double OldFiguresMs, double CoverageMs, double ListCMs, double AssessmentMs,
+    int Branches, double IssueS, double SendS);
 
-/// <summary><c>desk</c>: 工作台 at the root of a province, and a form for one of its cities.</summary>
+/// <summary><c>desk</c>: 工作台 and the figures at the root of a province with two enterprises to an organisation, and a form for one of its cities.</summary>
 internal static class DeskCommand
 {
     private const int Readings = 60;
@@ -49,8 +50,13 @@ internal static class DeskCommand
             plan.WritePeople(people);
             await ProvinceImport.RunAsync(dll, folder, postgres, tree, people, cancellation);
             var sessions = await ProvinceSessions.OpenAsync(storage, 0, 0, 0, cancellation);
-            await using var hub = await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder, .. postgres is null ? [] : new[] { "--database", postgres }]);
             await using var database = await HubDatabase.OpenAsync(storage, cancellation);
+            await database.Execute($"""
+                insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at)
+                select 'e' || substr(n.id, 2) || two.nth, n.name || two.nth, '330110', '', 10, 'Active', n.id, 'Regional', 0
+                from node n cross join (select '1' as nth union all select '2') two
+                """, cancellation);
+            await using var hub = await ServerProcess.StartAsync(dll, ["run", "--port", "0", "--data", folder, .. postgres is null ? [] : new[] { "--database", postgres }]);
             using var http = new ProvinceHttp(hub.Url);
             return await MeasureAsync(plan, http, database, sessions.Root, sessions.Cities[0], cancellation);
         }
@@ -78,8 +84,10 @@ internal static class DeskCommand
                 + (select count(*) from district d where not exists (select 1 from district_tally t where t.name = 'pockets' and t.path = d.path))
             """;
         await UntilAsync(uncounted);
-        var (figures, coverage, assessment) = (
-            await LookAsync($"/api/nodes/{root.Node}/figures?period={month}"), await LookAsync($"/api/coverage?node={root.Node}"), await LookAsync($"/api/nodes/{root.Node}/assessment"));
+        var oldest = Period.Of(Cycle.Month, today).AndBefore().ElementAt(12).Id;
+        var (figures, old) = (await LookAsync($"/api/nodes/{root.Node}/figures?period={month}"), await LookAsync($"/api/nodes/{root.Node}/figures?period={oldest}"));
+        var (coverage, listC) = (await LookAsync($"/api/coverage?node={root.Node}"), await LookAsync($"/api/gaps/members?node={root.Node}"));
+        var assessment = await LookAsync($"/api/nodes/{root.Node}/assessment");
 
         // The deadline is brought forward, because the hub's clock is the machine's.
         await database.Execute($"update report_form set due_at = {DateTimeOffset.UtcNow} where id = {form}", cancellation);
@@ -87,7 +95,7 @@ internal static class DeskCommand
         Sql unsent = $"select count(*) from report where form = {form} and sent_at is null";
         await UntilAsync(unsent);
         return new DeskFigures(
-            plan.Nodes, plan.Members, At(busy, 0.95), At(above, 0.5), At(above, 0.95), At(below, 0.95), figures, coverage, assessment,
+            plan.Nodes, plan.Members, At(busy, 0.95), At(above, 0.5), At(above, 0.95), At(below, 0.95), figures, old, coverage, listC, assessment,
             await database.First<int>($"select count(*) from report where form = {form}", cancellation), Math.Round(issue, 2), Math.Round(watch.Elapsed.TotalSeconds, 2));
 
         async Task<double[]> ReadAsync(Signed by)
