@@ -59,6 +59,28 @@ public sealed class WorkbookTests
     }
 
     [Fact]
+    public async Task Figures_of_the_whole_Party_are_exported_as_numbers_with_all_their_digits()
+    {
+        object[] row = [Nation.Members, Nation.Members * 52L];
+        using var csv = new MemoryStream();
+        await using (var writer = new CsvWriter(csv))
+        {
+            await writer.RowAsync(row);
+        }
+
+        using var xlsx = new MemoryStream();
+        using (var book = new WorkbookWriter(xlsx, "组织统计"))
+        {
+            book.Row([.. row, Grains.Payments.Money.Yuan((Nation.Members * 12L * 1_000_00) + 1)]);
+        }
+
+        Assert.Equal("\uFEFF87793000,4565236000\r\n", Encoding.UTF8.GetString(csv.ToArray()));
+        using var zip = new ZipArchive(xlsx);
+        var cells = System.Xml.Linq.XDocument.Load(zip.Entries.Single(static it => it.Name == "sheet1.xml").Open()).Descendants($"{{{Main}}}c");
+        Assert.Equal([("n", "87793000"), ("n", "4565236000"), ("n", "1053516000000.01")], cells.Select(static it => (it.Attribute("t")!.Value, it.Value)));
+    }
+
+    [Fact]
     public void Every_problem_names_its_sheet_and_line()
     {
         using var stream = new MemoryStream();

@@ -17,7 +17,7 @@ public sealed class CsvWriter(Stream stream) : IAsyncDisposable
         NewLine = "\r\n",
     };
 
-    /// <summary>Writes one row of <see cref="string"/> and <see cref="int"/> cells.</summary>
+    /// <summary>Writes one row of <see cref="string"/>, <see cref="int"/> and <see cref="long"/> cells.</summary>
     public async Task RowAsync(IEnumerable<object> cells, CancellationToken cancellation = default) =>
         await _writer.WriteLineAsync(string.Join(',', cells.Select(Cell)).AsMemory(), cancellation);
 
@@ -25,7 +25,7 @@ public sealed class CsvWriter(Stream stream) : IAsyncDisposable
 
     private static string Cell(object cell) => cell switch
     {
-        int number => number.ToString(CultureInfo.InvariantCulture),
+        int or long => Convert.ToString(cell, CultureInfo.InvariantCulture)!,
         _ => Quote(CellText.Harmless((string)cell)),
     };
 

@@ -34,13 +34,13 @@ public sealed class WorkbookWriter : IDisposable
         _sheet.WriteStartElement(new SheetData());
     }
 
-    /// <summary>Writes one row of <see cref="string"/>, <see cref="int"/> and <see cref="decimal"/> cells.</summary>
+    /// <summary>Writes one row of <see cref="string"/>, <see cref="int"/>, <see cref="long"/> and <see cref="decimal"/> cells.</summary>
     public void Row(IEnumerable<object> cells)
     {
         _sheet!.WriteStartElement(new Row());
         foreach (var cell in cells)
         {
-            _sheet.WriteElement(cell is int or decimal
+            _sheet.WriteElement(cell is int or long or decimal
                 ? new Cell { DataType = CellValues.Number, CellValue = new CellValue(Convert.ToString(cell, CultureInfo.InvariantCulture)!) }
                 : new Cell { DataType = CellValues.InlineString, InlineString = new InlineString(TextOf((string)cell)) });
         }

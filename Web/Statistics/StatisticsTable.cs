@@ -100,7 +100,7 @@ public sealed class StatisticsTable(
         {
             yield return
             [
-                ratio.Definition.Zh, Number(ratio.Numerator), Number(ratio.Denominator), Percent(ratio.Tenths), ratio.Definition.NumeratorZh,
+                ratio.Definition.Zh, ratio.Numerator, ratio.Denominator, Percent(ratio.Tenths), ratio.Definition.NumeratorZh,
                 ratio.Definition.DenominatorZh,
             ];
         }
@@ -126,9 +126,9 @@ public sealed class StatisticsTable(
         {
             yield return
             [
-                Definitions.All.First(definition => definition.Id == it.Measure).Zh, $"{it.Since:yyyy-MM-dd}", $"{it.Until:yyyy-MM-dd}", Percent(it.Goal), Number(it.Base.Numerator),
-                Number(it.Base.Denominator), Percent(it.Base.Tenths), Number(it.Now.Numerator), Number(it.Now.Denominator), Percent(it.Now.Tenths),
-                Number(it.Remaining), NameOf(it.State), Moment(it.NowAt), it.Source,
+                Definitions.All.First(definition => definition.Id == it.Measure).Zh, $"{it.Since:yyyy-MM-dd}", $"{it.Until:yyyy-MM-dd}", Percent(it.Goal), it.Base.Numerator,
+                it.Base.Denominator, Percent(it.Base.Tenths), it.Now.Numerator, it.Now.Denominator, Percent(it.Now.Tenths),
+                it.Remaining, NameOf(it.State), Moment(it.NowAt), it.Source,
             ];
         }
     }
@@ -143,7 +143,7 @@ public sealed class StatisticsTable(
             yield return [it.NodeName, it.Title, Moment(it.Since), Moment(it.Until), it.ReviewedAt is { } at ? Moment(at) : "", it.Reason];
         }
 
-        yield return ["示范单位合计", Number(units.Total)];
+        yield return ["示范单位合计", units.Total];
     }
 
     private string Moment(long ms) =>
@@ -157,8 +157,6 @@ public sealed class StatisticsTable(
         CoverageState.Missed => "到期未完成",
         _ => "已撤销",
     };
-
-    private static object Number(long figure) => figure <= int.MaxValue ? (int)figure : figure.ToString(CultureInfo.InvariantCulture);
 
     private static string Percent(int? tenths) =>
         tenths is { } known ? string.Create(CultureInfo.InvariantCulture, $"{known / 10}.{known % 10}%") : "";
