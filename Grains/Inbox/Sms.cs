@@ -96,7 +96,7 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
                 + (select count(*) from address_code where at >= {today} and channel = {Way.Sms})
             """);
         var daily = (await policies.Now()).Sms ?? Settings.Daily;
-        if (used * 100 >= daily * WarnPercent && _warned != day)
+        if (IsNearlySpent(used, daily) && _warned != day)
         {
             _warned = day;
             LogBudget(used, daily);
@@ -104,6 +104,8 @@ public sealed partial class Sms(IOptions<SmsOptions> options, HubDatabase databa
 
         return Math.Max(0, daily - used);
     }
+
+    internal static bool IsNearlySpent(long used, long daily) => used * 100 >= daily * WarnPercent;
 
     /// <summary>Null: it never left the hub.</summary>
     public async Task<Outcome?> Send(string id, string phone, string template, object values)
