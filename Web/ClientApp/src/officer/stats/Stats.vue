@@ -109,7 +109,7 @@ const tiles = computed(() => {
           </div>
         </div>
       </header>
-      <dl class="tiles" data-testid="stats-tiles">
+      <dl class="tiles" :class="{ millions: tiles.some((it) => it.value >= 1e6) }" data-testid="stats-tiles">
         <div v-for="it in tiles" :key="it.key" class="card">
           <dt>{{ t(`stats.${it.key}`) }}</dt>
           <dd class="figure" :data-testid="`stats-${it.key}`">{{ count(it.value) }}</dd>
@@ -156,6 +156,10 @@ const tiles = computed(() => {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(7.5rem, 1fr));
   gap: 12px;
+}
+/* Room for 87,793,000. */
+.millions {
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 12rem), 1fr));
 }
 dt {
   color: var(--ink-2);
