@@ -81,6 +81,30 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Receipts_and_vouchers_count_on_past_32_bits_and_the_books_hold_the_whole_Partys_dues_to_the_fen()
+    {
+        const long year = Nation.Members * 12L * 50_00;
+        var member = await _scene.MemberAsync();
+        await _scene.CashAsync(member);
+        await RenumberAsync(int.MaxValue);
+        await _scene.CashAsync(member, upTo: July);
+        await IncomeAsync(Branch, year);
+        await IncomeAsync(Branch, year + 1);
+
+        Assert.Equal(int.MaxValue + 2L, (await _scene.Dues.Own(member)).Receipts.Max(static it => it.Number));
+        Assert.Equal(int.MaxValue + 4L, await hub.Database.First<long>($"select max(number) from voucher where books = {Committee.Id}"));
+        Assert.Equal(105_351_600_000_01, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
+        // The books are checked for gaps afterwards.
+        await RenumberAsync(-int.MaxValue);
+
+        async Task RenumberAsync(long by)
+        {
+            await hub.Database.Execute($"update dues_receipt set number = number + {by} where books = {Committee.Id}");
+            await hub.Database.Execute($"update voucher set number = number + {by} where books = {Committee.Id}");
+        }
+    }
+
+    [Fact]
     public async Task After_a_transfer_on_15_June_June_is_the_sources_and_July_the_targets_even_if_paid_ahead()
     {
         var (west, target) = await WestAsync();

@@ -3,6 +3,7 @@ using Grains.Rules;
 using Grains.Statistics;
 using Grains.Tests.Relations;
 using Grains.Tests.Storage;
+using Storage;
 using Storage.Journal;
 
 namespace Grains.Tests.Statistics;
@@ -44,6 +45,24 @@ public abstract class CountsSuite(GrainsOverStorage hub)
         await _province.CheckAsync(counts);
         Assert.Null(await counts.Read(county.Id, Line.Territorial));
         Assert.Equal(0, (await Province.RecountAsync(counts)).Differences);
+    }
+
+    [Fact]
+    public async Task The_log_of_changes_and_the_counts_go_on_past_32_bits()
+    {
+        // 87,793,000 members who change 25 times in their lives.
+        var branch = await _province.NodeAsync();
+        var member = await _province.MemberAsync(branch);
+        var counts = Grain();
+        await _province.CheckAsync(counts);
+        const long changes = Nation.Members * 25L;
+        Sql sqlite = $"update sqlite_sequence set seq = {changes} where name = 'organisation_change'";
+        Sql postgres = $"select setval(pg_get_serial_sequence('organisation_change', 'seq'), {changes})";
+        await hub.Database.Execute(hub.Database.Product == "sqlite" ? sqlite : postgres);
+
+        Assert.Equal(Commit.Done, await _province.ChangeAsync(member.Id, branch.Id, Category.Full, Relation.Pocket));
+        await _province.CheckAsync(counts);
+        Assert.Equal(changes + 1, (await counts.Where()).Seq);
     }
 
     [Fact]

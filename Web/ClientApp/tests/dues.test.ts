@@ -32,6 +32,11 @@ describe('money', () => {
     expect(rateText(parseAmount('7.05', 6)!)).toBe('7.0500')
   })
 
+  it('keeps the last fen of a year in which the whole Party pays the most', () => {
+    expect(yuan(87_793_000 * 12 * 100_000 + 1)).toBe('1,053,516,000,000.01')
+    expect(parseAmount('52,675,800,000.01')).toBe(5_267_580_000_001)
+  })
+
   it('gives a base from a payslip or from a quarter', () => {
     expect(baseOf('monthly', [680000, 5000, 70000, 80000, 25000])).toBe(500000)
     expect([0, 1, 2].map((fen) => baseOf('selfEmployed', [1200000, 900000, 600000 + fen]))).toEqual([

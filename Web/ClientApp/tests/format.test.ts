@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { RefusedError, isTransient, refusalOf, sentence, UNREACHABLE } from '@/shared/api/refusal'
 import { deviceName } from '@/shared/api/session'
 import { codePoints, digitsOf, spaced } from '@/shared/format/number'
-import { clockOf, countdown, dateOf, fromField, toField, wholeMinutes } from '@/shared/format/time'
+import { clockOf, countdown, countOf, dateOf, fromField, toField, wholeMinutes } from '@/shared/format/time'
 import { gatheringId, randomId } from '@/shared/live/ids'
 import { faultOf, fit } from '@/member/room/picture'
 
@@ -12,6 +12,11 @@ describe('numbers', () => {
     expect(spaced('1101082012060001234')).toBe('110108 201206 000123 4')
     expect(spaced('1101082')).toBe('110108 2')
     expect(spaced('')).toBe('')
+  })
+  it('writes the figures of the whole Party digit for digit', () => {
+    expect(['zh', 'en'].map((locale) => countOf(87_793_000, locale))).toEqual(['87,793,000', '87,793,000'])
+    expect(countOf(87_793_000 * 365, 'zh')).toBe('32,044,445,000')
+    expect(spaced(digitsOf('9999992026129999993'))).toBe('999999 202612 999999 3')
   })
   it('counts code points, not UTF-16 units', () => expect(codePoints('好👍')).toBe(2))
 })
