@@ -4,18 +4,22 @@ namespace Grains.Gatherings;
 
 /// <summary>
 /// Who is expected, who came, who is inside. Counts are kept as they change, so that 应到 = 实到 + 请假 + 缺席 holds at
-/// every moment and no message costs a walk over the roster. Guarded by the grain's turn.
+/// every moment, and no message or beat costs a walk over the roster. Guarded by the grain's turn.
 /// </summary>
 /// <param name="inLifeGroup">Only Party members earn points there.</param>
 internal sealed class AttendanceBook(bool inLifeGroup = false)
 {
     private readonly SortedDictionary<string, Attendee> _people = new(StringComparer.Ordinal);
     private readonly HashSet<string> _changed = [];
+    /// <summary>Everybody who is <see cref="Attendee.Lost"/>, and those who have come back since the last beat.</summary>
+    private readonly HashSet<Attendee> _lingering = [];
     private int _expected, _present, _excused, _inside, _eligible, _eligibleInside;
     public Counts Counts => new(_expected, _present, _excused, _inside, _eligible, _eligibleInside);
     public IReadOnlyCollection<Attendee> People => _people.Values;
     /// <summary>How many Party members of the roster are inside.</summary>
     public int MembersInside { get; private set; }
+    /// <summary>Somebody is new on the roster, or their devices, 现场 or marks have changed.</summary>
+    public event Action<Attendee>? Moved;
     public Attendee? Find(string member) => _people.GetValueOrDefault(member);
 
     /// <summary>Adds roster lines of people the room has not seen yet.</summary>
@@ -23,7 +27,8 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     {
         foreach (var line in lines)
         {
-            _people[line.Member] = new Attendee(line.Member, line.Name, line, inLifeGroup);
+            var who = _people[line.Member] = new Attendee(line.Member, line.Name, line, inLifeGroup);
+            Moved?.Invoke(who);
             _expected += line.Expected ? 1 : 0;
             _eligible += line.Eligible ? 1 : 0;
         }
@@ -49,6 +54,7 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     {
         (who.OnSite, who.Lost) = (on, null);
         Touch(who.Member);
+        Moved?.Invoke(who);
         return Mark(who, inside: on || who.Connected, now);
     }
 
@@ -61,6 +67,7 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 
         var (inside, presence) = (who.Inside, who.Presence);
         who.Apply(mark);
+        Moved?.Invoke(who);
         Recount(who, inside, presence);
     }
 
@@ -79,6 +86,7 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     {
         who.AddDevice(node, device);
         who.Lost = null;
+        Moved?.Invoke(who);
         return Mark(who, inside: true, now);
     }
 
@@ -86,7 +94,9 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     public AttendanceMark? Exit(Attendee who, string node, string device, bool lost, DateTimeOffset now)
     {
         // One that only watched took no seat and leaves none.
-        if (!who.RemoveDevice(node, device) || who.Connected || !who.Inside)
+        var had = who.RemoveDevice(node, device);
+        Moved?.Invoke(who);
+        if (!had || who.Connected || !who.Inside)
         {
             return null;
         }
@@ -99,7 +109,7 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
 
         if (lost)
         {
-            who.Lost ??= (now, now + RoomLimits.Linger);
+            Linger(who, who.Lost ?? (now, now + RoomLimits.Linger));
             return null;
         }
 
@@ -109,12 +119,13 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
     /// <summary>All devices of a web node are lost: it stopped or fell silent.</summary>
     public void LoseNode(string node, DateTimeOffset now)
     {
-        foreach (var who in _people.Values)
+        foreach (var who in _people.Values.Where(w => w.RemoveNode(node)))
         {
-            if (who.RemoveNode(node) && !who.Connected && who.Inside)
+            Moved?.Invoke(who);
+            if (!who.Connected && who.Inside)
             {
                 who.LastSeen = now;
-                who.Lost ??= who.OnSite ? null : (now, now + RoomLimits.Linger);
+                Linger(who, who.Lost ?? (who.OnSite ? null : (now, now + RoomLimits.Linger)));
             }
         }
     }
@@ -125,13 +136,16 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         foreach (var who in _people.Values.Where(w => w.Inside))
         {
             who.LastSeen = alive;
-            who.Lost = who.OnSite ? null : (alive, until);
+            Linger(who, who.OnSite ? null : (alive, until));
         }
     }
 
     /// <summary>Marks that end the intervals of those who did not come back, at the moment they were lost.</summary>
-    public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now) =>
-        [.. _people.Values.Where(w => w.Lost is { } lost && lost.Until <= now).Select(w => Mark(w, inside: false, w.Lost!.Value.At)!)];
+    public IEnumerable<AttendanceMark> EndLingering(DateTimeOffset now)
+    {
+        _lingering.RemoveWhere(static w => w.Lost is null);
+        return [.. _lingering.Where(w => w.Lost!.Value.Until <= now).OrderBy(static w => w.Member, StringComparer.Ordinal).Select(w => Mark(w, inside: false, w.Lost!.Value.At)!)];
+    }
 
     /// <summary>Marks that end every open interval: the gathering closes.</summary>
     public IEnumerable<AttendanceMark> EndAll(DateTimeOffset now) =>
@@ -159,6 +173,12 @@ internal sealed class AttendanceBook(bool inLifeGroup = false)
         var changes = _changed.Select(Find).OfType<Attendee>().Where(w => w.Line is not null).Select(w => w.ToStatus(now)).ToArray();
         _changed.Clear();
         return changes;
+    }
+
+    private void Linger(Attendee who, (DateTimeOffset At, DateTimeOffset Until)? lost)
+    {
+        who.Lost = lost;
+        _lingering.Add(who);
     }
 
     private AttendanceMark? Mark(Attendee who, bool inside, DateTimeOffset at)

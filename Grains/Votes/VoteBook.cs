@@ -8,6 +8,10 @@ internal sealed class VoteBook(AttendanceBook attendance)
 {
     private readonly List<BallotBox> _boxes = [];
     private readonly HashSet<string> _excluded = [];
+    private readonly HashSet<string> _voters = [], _present = [], _onSite = [];
+    // Those who lose their vote only become more, so their number says whether there are new ones.
+    private readonly RosterMoves<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
+    private readonly RosterMoves<BallotBox> _unnoted = new(attendance);
 
     public MeetingPolicy Policy { get; set; } = new();
     /// <summary>The meeting was held on paper and entered later.</summary>
@@ -18,7 +22,7 @@ internal sealed class VoteBook(AttendanceBook attendance)
     public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
     /// <summary>Only one vote is open at a time.</summary>
     public BallotBox? Open => _boxes is [.., { IsOpen: true } last] ? last : null;
-    public IEnumerable<Attendee> Base => attendance.People.Where(who => HasVote(who) && !who.Line!.Granted);
+    public IEnumerable<Attendee> Base => attendance.People.Where(IsOfBase);
     public IEnumerable<Attendee> Granted => attendance.People.Where(who => HasVote(who) && who.Line!.Granted);
 
     public BallotBox? Find(string vote) => _boxes.Find(box => box.Vote.Id == vote);
@@ -29,17 +33,20 @@ internal sealed class VoteBook(AttendanceBook attendance)
 
     public bool IsPresent(Attendee who, VoteMethod method) => Late ? who.FirstIn is not null : who.OnSite || (who.Connected && method != VoteMethod.Paper);
 
+    /// <summary>Goes with every frame, so it looks only at those who have come or gone since the last one.</summary>
     public VotingCounts Count()
     {
-        var (voters, present, onSite) = (0, 0, 0);
-        foreach (var who in Base)
+        foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, Late)))
         {
-            voters++;
-            present += IsPresent(who, VoteMethod.Open) ? 1 : 0;
-            onSite += IsPresent(who, VoteMethod.Paper) ? 1 : 0;
+            var counts = IsOfBase(who);
+            Keep(_voters, who, counts);
+            Keep(_present, who, counts && IsPresent(who, VoteMethod.Open));
+            Keep(_onSite, who, counts && IsPresent(who, VoteMethod.Paper));
         }
 
-        return new VotingCounts(voters, present, onSite, Gates.Present(VoteRule.Resolution, voters, Policy.HalfIsEnough), Open?.Ballots ?? 0);
+        return new VotingCounts(_voters.Count, _present.Count, _onSite.Count, Gates.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough), Open?.Ballots ?? 0);
+
+        static void Keep(HashSet<string> some, Attendee who, bool among) => _ = among ? some.Add(who.Member) : some.Remove(who.Member);
     }
 
     /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>
@@ -63,10 +70,10 @@ internal sealed class VoteBook(AttendanceBook attendance)
     }
 
     /// <summary>Adds the voters who came late to those present at the open vote.</summary>
-    public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(Open.Vote.Method));
+    public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(_unnoted.Take(Open), Open.Vote.Method));
 
     /// <summary>The most hands that the chair may enter.</summary>
-    public int HandsLeft() => Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box ? Voters(VoteMethod.Paper).Count(member => !box.HasVoted(member)) : 0;
+    public int HandsLeft() => Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box ? Voters(attendance.People, VoteMethod.Paper).Count(member => !box.HasVoted(member)) : 0;
 
     public void ApplyExclusions(BallotBox box) => _excluded.UnionWith(box.Vote.Passed ? box.Rolls.Excludes : []);
 
@@ -92,6 +99,8 @@ internal sealed class VoteBook(AttendanceBook attendance)
 
     private bool HasVote(Attendee who) => who.Eligible && !Lost.Contains(who.Member) && !_excluded.Contains(who.Member);
 
-    private IEnumerable<string> Voters(VoteMethod method) =>
-        attendance.People.Where(who => IsPresent(who, method) && AskVoter(who.Member) is null).Select(static who => who.Member);
+    private bool IsOfBase(Attendee who) => HasVote(who) && !who.Line!.Granted;
+
+    private IEnumerable<string> Voters(IEnumerable<Attendee> people, VoteMethod method) =>
+        people.Where(who => IsPresent(who, method) && AskVoter(who.Member) is null).Select(static who => who.Member);
 }
