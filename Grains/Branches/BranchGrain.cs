@@ -15,24 +15,32 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(1);
 
-    private readonly Dictionary<string, (string[] Online, long RenewedAt)> _reports = [];
+    private readonly Dictionary<string, (HashSet<string> Online, long RenewedAt)> _reports = [];
     private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
     private readonly HashSet<Notice> _notices = [];
     private IGrainTimer? _timer;
     private int _told = -1;
+    private int? _count;
 
     public Task Report(string node, string[] online)
     {
-        if (online.Length == 0)
+        _reports.Remove(node);
+        _count = null;
+        return Amend(node, online, [], online.Length);
+    }
+
+    public Task<bool> Amend(string node, string[] came, string[] gone, int online)
+    {
+        var members = _reports.Remove(node, out var report) ? report.Online : [];
+        members.UnionWith(came);
+        members.ExceptWith(gone);
+        if (members.Count > 0)
         {
-            _reports.Remove(node);
-        }
-        else
-        {
-            _reports[node] = (online, clock.GetTimestamp());
+            _reports[node] = (members, clock.GetTimestamp());
         }
 
-        return Task.CompletedTask;
+        _count = came.Length + gone.Length == 0 ? _count : null;
+        return Task.FromResult(members.Count == online);
     }
 
     public Task<BranchLive> Watch(string node, IBranchObserver observer)
@@ -70,7 +78,7 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
 
     public Task<string[]> Online() => Task.FromResult(Members().Order(StringComparer.Ordinal).ToArray());
 
-    public Task<int> Count() => Task.FromResult(Members().Count());
+    public Task<int> Count() => Task.FromResult(Counted());
 
     public Task<Outcome> Submit(Actor by, VirtualCommand command) => virtuals.Submit(this.GetPrimaryKeyString(), by, command);
 
@@ -115,7 +123,9 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
         return Task.CompletedTask;
     }
 
-    private BranchLive Live() => new(this.GetPrimaryKeyString(), Members().Count(), clock.Now());
+    private BranchLive Live() => new(this.GetPrimaryKeyString(), Counted(), clock.Now());
+
+    private int Counted() => _count ??= Members().Count();
 
     // A member with devices on two nodes counts once.
     private IEnumerable<string> Members() => _reports.Values.SelectMany(r => r.Online).Distinct();
@@ -125,6 +135,7 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
         foreach (var node in leases.Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease).Select(l => l.Key).ToList())
         {
             leases.Remove(node);
+            _count = null;
         }
     }
 }

@@ -17,6 +17,10 @@ public interface IBranchGrain : IGrainWithStringKey
     [Alias("report"), AlwaysInterleave]
     Task Report(string node, string[] online);
 
+    /// <summary>Renews a report with who has come and gone since. False where that does not leave <paramref name="online"/> members: then the whole is due.</summary>
+    [Alias("amend"), AlwaysInterleave]
+    Task<bool> Amend(string node, string[] came, string[] gone, int online);
+
     /// <summary>Takes or renews a watch (lease 30 s) and answers the present state.</summary>
     [Alias("watch"), AlwaysInterleave]
     Task<BranchLive> Watch(string node, IBranchObserver observer);

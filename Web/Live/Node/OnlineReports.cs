@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
 using Grains.Rules;
 using Microsoft.Extensions.Logging;
 using Web.Live.Connections;
@@ -6,14 +6,13 @@ using Web.Live.Connections;
 namespace Web.Live.Node;
 
 /// <summary>
-/// Tells each node which of its members are connected here, those of its subtree and those who belong beside their home roster: whole sets, at most once a second where something
-/// changed and every ten seconds in any case, so that a lost report heals itself.
+/// Tells each node which of its members are connected here, those of its subtree and those who belong beside their home roster: at most once a second where something
+/// changed, and every ten seconds in any case. A report names only who came and went, so that people who stay cost the silo nothing.
+/// After a fault, or where the grain has lost count, the whole set follows.
 /// </summary>
 public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grains, ILogger<OnlineReports> logger)
 {
-    private readonly ConcurrentDictionary<string, ConcurrentDictionary<string, byte>> _online = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, byte> _changed = new(StringComparer.Ordinal);
-
+    private readonly Dictionary<string, Branch> _branches = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HashSet<string>> _places = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 
@@ -65,46 +64,70 @@ public sealed partial class OnlineReports(LiveOptions options, ILiveGrains grain
 
     private void Changed(string node, string member, bool online)
     {
-        var members = _online.GetOrAdd(node, static _ => new(StringComparer.Ordinal));
-        if (online)
-        {
-            members[member] = 0;
-        }
-        else
-        {
-            members.TryRemove(member, out _);
-        }
-
-        _changed[node] = 0;
+        var branch = CollectionsMarshal.GetValueRefOrAddDefault(_branches, node, out _) ??= new Branch();
+        _ = online ? branch.Online.Add(member) : branch.Online.Remove(member);
+        (branch.Moved ??= []).Add(member);
     }
 
     /// <summary>Reports the branches that changed, or all of them.</summary>
     public async Task Report(bool all)
     {
-        foreach (var node in all ? _online.Keys : _changed.Keys)
+        KeyValuePair<string, Branch>[] due;
+        lock (_gate)
         {
-            _changed.TryRemove(node, out _);
-            if (!_online.TryGetValue(node, out var members))
-            {
-                continue;
-            }
+            due = [.. _branches.Where(it => all || it.Value.Moved is not null || !it.Value.IsKnown)];
+        }
 
+        foreach (var (node, branch) in due)
+        {
             try
             {
-                await grains.Branch(node).Report(options.Node, [.. members.Keys]);
-                if (members.IsEmpty)
+                branch.IsKnown = branch.IsKnown && await Amend(node, branch);
+                await (branch.IsKnown ? Task.CompletedTask : Whole(node, branch));
+                branch.IsKnown = true;
+                lock (_gate)
                 {
-                    _online.TryRemove(KeyValuePair.Create(node, members));
+                    _ = branch is { Online.Count: 0, Moved: null } && _branches.Remove(node);
                 }
             }
             catch (Exception fault)
             {
                 LogReport(node, fault.GetType().Name);
-                _changed[node] = 0;
+                branch.IsKnown = false;
             }
+        }
+    }
+
+    private Task<bool> Amend(string node, Branch branch)
+    {
+        lock (_gate)
+        {
+            var moved = (branch.Moved ?? []).ToLookup(branch.Online.Contains);
+            branch.Moved = null;
+            return grains.Branch(node).Amend(options.Node, [.. moved[true]], [.. moved[false]], branch.Online.Count);
+        }
+    }
+
+    private Task Whole(string node, Branch branch)
+    {
+        lock (_gate)
+        {
+            branch.Moved = null;
+            return grains.Branch(node).Report(options.Node, [.. branch.Online]);
         }
     }
 
     [LoggerMessage(EventId = 2501, Level = LogLevel.Warning, Message = "Reporting who is online in {Node} failed: {Fault}")]
     private partial void LogReport(string node, string fault);
+
+    private sealed class Branch
+    {
+        public HashSet<string> Online { get; } = new(StringComparer.Ordinal);
+
+        /// <summary>Who has come or gone since the last report.</summary>
+        public HashSet<string>? Moved { get; set; }
+
+        /// <summary>The grain is believed to hold the last report.</summary>
+        public bool IsKnown { get; set; }
+    }
 }
