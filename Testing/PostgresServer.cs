@@ -82,13 +82,31 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Lets it go on as if nothing had been.</summary>
     public Task ThawAsync() => SignalAsync("CONT");
 
+    /// <summary>Processor time that all processes of a server of one's own have used so far, in seconds.</summary>
+    public double Cpu()
+    {
+        while (true)
+        {
+            try
+            {
+                return Children.Sum(static child => ServerProcess.Cpu(child)) + ServerProcess.Cpu(Parent, children: true);
+            }
+            catch (IOException) when (Directory.Exists($"/proc/{Parent}"))
+            {
+                // A child ended meanwhile, and its time is the parent's now.
+            }
+        }
+    }
+
+    private string Parent => File.ReadLines(Path.Combine(Data, "postmaster.pid")).First();
+
+    private string[] Children => File.ReadAllText($"/proc/{Parent}/task/{Parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+
     private async Task SignalAsync(string signal)
     {
-        var main = (await File.ReadAllLinesAsync(Path.Combine(Data, "postmaster.pid")))[0];
         // The parent first: it starts no more children then.
-        await RunAsync("kill", $"-{signal}", main);
-        var children = await File.ReadAllTextAsync($"/proc/{main}/task/{main}/children");
-        foreach (var child in children.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        await RunAsync("kill", $"-{signal}", Parent);
+        foreach (var child in Children)
         {
             try
             {

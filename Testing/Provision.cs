@@ -24,21 +24,22 @@ public static class Provision
     public static Task<string[]> FillAsync(string folder, int members, int branches = 1) => FillAsync(new StorageOptions { Data = folder }, members, branches);
 
     /// <summary>The same in whichever database.</summary>
-    public static async Task<string[]> FillAsync(StorageOptions storage, int members, int branches = 1)
+    /// <param name="branchOf">Each member's branch, where they are not dealt out in turn. The first members must be.</param>
+    public static async Task<string[]> FillAsync(StorageOptions storage, int members, int branches = 1, Func<int, int>? branchOf = null)
     {
         await using var database = await HubDatabase.OpenAsync(storage);
         await using var services = HubServices.Over(database);
-        return await FillAsync(services, members, branches);
+        return await FillAsync(services, members, branches, branchOf);
     }
 
     /// <summary>The same in a hub that runs.</summary>
-    public static async Task<string[]> FillAsync(IServiceProvider services, int members, int branches = 1)
+    public static async Task<string[]> FillAsync(IServiceProvider services, int members, int branches = 1, Func<int, int>? branchOf = null)
     {
         var ids = Enumerable.Range(0, members).Select(static i => $"m-bench{i}").ToArray();
         await services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan(
             [.. Enumerable.Range(0, branches).Select(i => NodeOf(i, branches)).Select(static node => new RosterNode(node, null, NodeKind.Branch, "压测支部", $"/{node}/"))],
             [.. ids.Select((id, i) => new RosterMember(
-                id, RegistrationNumber.Mint(110_108, 2020, 1, i + 1), $"成员{i}", Category.Full, Relation.Registered, NodeOf(i, branches), null, null, Hash, false))],
+                id, RegistrationNumber.Mint(110_108, 2020, 1, i + 1), $"成员{i}", Category.Full, Relation.Registered, NodeOf(branchOf?.Invoke(i) ?? i, branches), null, null, Hash, false))],
             [.. ids.Take(branches).Select((id, i) => new RosterOffice(id, Role.Secretary, NodeOf(i, branches)))]));
         return await SignInAsync(services.GetRequiredService<HubDatabase>(), ids);
     }

@@ -101,11 +101,13 @@ public sealed class ServerProcess : IAsyncDisposable
     }
 
     /// <summary>Processor time used so far, in seconds.</summary>
-    public double Cpu()
+    public double Cpu() => Cpu($"{Id}");
+
+    /// <summary>The same of any process; with <paramref name="children"/> also of those of its children that have ended.</summary>
+    public static double Cpu(string process, bool children = false)
     {
-        var stat = File.ReadAllText($"/proc/{Id}/stat");
-        var fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
-        return (long.Parse(fields[11], CultureInfo.InvariantCulture) + long.Parse(fields[12], CultureInfo.InvariantCulture)) / Ticks;
+        var stat = File.ReadAllText($"/proc/{process}/stat");
+        return stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[11..(children ? 15 : 13)].Sum(static field => long.Parse(field, CultureInfo.InvariantCulture)) / Ticks;
     }
 
     /// <summary>Resident memory now, in KiB.</summary>

@@ -11,7 +11,7 @@ internal sealed class BenchHub : IAsyncDisposable
 
     /// <summary>Whoever is to be called later is left out: a phone is silent until the morning.</summary>
     private static readonly TimeSpan CallMost = TimeSpan.FromMinutes(1);
-    private static readonly Dictionary<string, string> Settings = Lifted.Split(", ").Select(static s => s.Split('=')).ToDictionary(static s => s[0], static s => s[1]);
+    internal static readonly Dictionary<string, string> Settings = Lifted.Split(", ").Select(static s => s.Split('=')).ToDictionary(static s => s[0], static s => s[1]);
     private readonly string _dll;
     private readonly Dictionary<string, string> _settings;
     private readonly int _branches;

@@ -16,6 +16,8 @@ internal static class Report
         }
     }
 
+    public static T Read<T>(string file) => JsonSerializer.Deserialize<T>(File.ReadAllText(file), Readable)!;
+
     /// <summary>One row a figure, one column a server.</summary>
     /// <param name="load">Who made the load, and from where.</param>
     public static void Show<T>(
@@ -28,7 +30,7 @@ internal static class Report
             table.AddColumn(name);
         }
 
-        foreach (var property in typeof(T).GetProperties().Where(static it => !it.PropertyType.IsInterface))
+        foreach (var property in typeof(T).GetProperties().Where(static it => !it.PropertyType.IsInterface && it.Name != "Name"))
         {
             table.AddRow([property.Name, .. columns.Select(column => $"{property.GetValue(column.Figures)}")]);
         }

@@ -26,6 +26,8 @@ public sealed class LeanClient(Tally tally) : IRoomMember
 
     /// <summary>Where it counts; another one may take over between two phases of a run.</summary>
     public Tally Tally { get; set; } = tally;
+    /// <summary>What opens its connection, where that is not the usual way.</summary>
+    public HttpMessageInvoker? Via { get; init; }
     /// <summary>Sees each frame, for runs that measure something other than a room.</summary>
     public Action<ReadOnlySpan<byte>>? OnFrame { get; set; }
     public long Head { get; private set; }
@@ -51,7 +53,7 @@ public sealed class LeanClient(Tally tally) : IRoomMember
             _socket.Options.SetRequestHeader("Cookie", $"hub-session={token}");
         }
 
-        await _socket.ConnectAsync(new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), cancellation);
+        await _socket.ConnectAsync(new Uri(url.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), Via, cancellation);
         await SendAsync("{\"protocol\":\"json\",\"version\":1}");
         Reading = ReadAsync();
         _ = PingAsync();

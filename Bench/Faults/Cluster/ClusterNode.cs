@@ -3,7 +3,7 @@ using Bench.Fanout;
 namespace Bench.Faults.Cluster;
 
 /// <summary>One process of a cluster. It comes back at the ports that it had.</summary>
-internal sealed class ClusterNode(string hub, string folder, string database, string roles) : IAsyncDisposable
+internal sealed class ClusterNode(string hub, string folder, string database, string roles, IReadOnlyDictionary<string, string> settings) : IAsyncDisposable
 {
     private readonly int[] _ports = [FreePort.Find(), FreePort.Find(), FreePort.Find()];
     private ServerProcess? _process;
@@ -14,6 +14,7 @@ internal sealed class ClusterNode(string hub, string folder, string database, st
     public bool IsSilo => roles.Contains("silo", StringComparison.Ordinal);
     public bool IsWeb => roles.Contains("web", StringComparison.Ordinal);
     public string Roles => roles;
+    public ServerProcess Process => _process!;
 
     /// <summary>The build that it starts next.</summary>
     public string Hub { get; set; } = hub;
@@ -22,7 +23,7 @@ internal sealed class ClusterNode(string hub, string folder, string database, st
         Hub,
         ["run", "--cluster-join", "--roles", roles, "--port", $"{_ports[0]}", "--cluster-silo-port", $"{SiloPort}",
             "--cluster-gateway-port", $"{GatewayPort}", "--data", folder, "--log", "Critical"],
-        new Dictionary<string, string>(Stage.Lifted) { ["HUB_DATABASE"] = database }, anywhere: true);
+        new Dictionary<string, string>(settings) { ["HUB_DATABASE"] = database }, anywhere: true);
 
     public async Task KillAsync()
     {

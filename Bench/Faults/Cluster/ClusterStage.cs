@@ -16,6 +16,8 @@ namespace Bench.Faults.Cluster;
 internal sealed class ClusterStage : IStage, IAsyncDisposable
 {
     private const string Name = "hub";
+    /// <summary>What the processes' pools share of the 200 connections that the server takes.</summary>
+    private const int Connections = 160;
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-cluster-").FullName;
     private PostgresServer? _postgres;
     private ClusterNode[] _webs = [];
@@ -24,10 +26,33 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     public string Gathering { get; private set; } = "";
     public StorageOptions Storage { get; private set; } = new();
     public ClusterNode[] Nodes { get; private set; } = [];
+    public PostgresServer Postgres => _postgres!;
 
     /// <param name="roles">Of each process, such as <c>silo,web</c>.</param>
     /// <param name="older">A build to start instead of the plan's. It also makes the schema and takes the roster in.</param>
-    public static async Task<ClusterStage> SetAsync(FaultPlan plan, int members, string[] roles, CancellationToken cancellation, string? older = null)
+    public static Task<ClusterStage> SetAsync(FaultPlan plan, int members, string[] roles, CancellationToken cancellation, string? older = null) =>
+        SetAsync(older ?? plan.Hub, roles, Stage.Lifted, async stage =>
+        {
+            (var branch, stage.Tokens) = older is null
+                ? (Provision.Node, await Provision.FillAsync(stage.Storage, members))
+                : await stage.ImportAsync(older, members, cancellation);
+            await stage.StartAsync();
+            stage.Gathering = await Summons.OpenAsync(stage.UrlOf(0), stage.Tokens[0], cancellation, branch);
+        });
+
+    /// <summary>An empty database and processes that wait for <see cref="StartAsync"/>.</summary>
+    public static Task<ClusterStage> SetAsync(string hub, string[] roles, IReadOnlyDictionary<string, string> settings) =>
+        SetAsync(hub, roles, settings, static _ => Task.CompletedTask);
+
+    public async Task StartAsync()
+    {
+        foreach (var node in Nodes)
+        {
+            await node.StartAsync();
+        }
+    }
+
+    private static async Task<ClusterStage> SetAsync(string hub, string[] roles, IReadOnlyDictionary<string, string> settings, Func<ClusterStage, Task> dress)
     {
         var stage = new ClusterStage();
         try
@@ -35,17 +60,9 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
             stage._postgres = await PostgresServer.StartAsync();
             var database = await stage._postgres.CreateDatabaseAsync();
             stage.Storage = new StorageOptions { Data = stage._folder, Postgres = database };
-            stage.Nodes = [.. roles.Select(role => new ClusterNode(older ?? plan.Hub, stage._folder, database, role))];
-            (var branch, stage.Tokens) = older is null
-                ? (Provision.Node, await Provision.FillAsync(stage.Storage, members))
-                : await stage.ImportAsync(older, members, cancellation);
+            stage.Nodes = [.. roles.Select(role => new ClusterNode(hub, stage._folder, $"{database};Maximum Pool Size={Connections / roles.Length}", role, settings))];
             stage._webs = [.. stage.Nodes.Where(static n => n.IsWeb)];
-            foreach (var node in stage.Nodes)
-            {
-                await node.StartAsync();
-            }
-
-            stage.Gathering = await Summons.OpenAsync(stage._webs[0].Url, stage.Tokens[0], cancellation, branch);
+            await dress(stage);
             return stage;
         }
         catch
