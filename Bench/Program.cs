@@ -5,6 +5,7 @@ using Bench.Desks;
 using Bench.Dues;
 using Bench.Duties;
 using Bench.Fanout;
+using Bench.Fanout.Nodes;
 using Bench.Faults;
 using Bench.Fuzz;
 using Bench.Journal;
@@ -32,4 +33,5 @@ return await new RootCommand("bench: load for the hub")
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
+    AudienceProcess.Create(),
 }.Parse(args).InvokeAsync();

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Bench.Fanout.Nodes;
 using Bench.Peers;
 
 namespace Bench.Fanout;
@@ -22,13 +23,21 @@ internal static class FanoutCommand
         var url = Shared.Text("--url", "a hub that runs already; needs --cookies and --gathering");
         var cookies = Shared.Text("--cookies", "file of session tokens, one a line");
         var gathering = Shared.Text("--gathering", "the gathering to enter");
+        var nodes = new Option<int[]>("--nodes")
+        {
+            Description = "spread the room over so many web nodes, each a process beside one silo and PostgreSQL; several numbers are run one after the other",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var smaller = Shared.Number("--smaller", 0, "with --nodes: first measure another room, of so many members, on the same processes");
         var (json, hub) = (Shared.Json(), Shared.Hub());
-        var command = new Command("fanout", "measure one room") { members, rate, seconds, warmup, json, versus, url, cookies, gathering, hub };
-        command.SetAction((parsed, cancellation) => FanoutRun.RunAsync(
-            new FanoutPlan(
+        var command = new Command("fanout", "measure one room") { members, rate, seconds, warmup, json, versus, url, cookies, gathering, hub, nodes, smaller };
+        command.SetAction((parsed, cancellation) =>
+        {
+            var plan = new FanoutPlan(
                 parsed.GetValue(members), parsed.GetValue(rate), parsed.GetValue(seconds), parsed.GetValue(warmup), parsed.GetValue(json),
-                parsed.GetValue(versus) ?? [], parsed.GetValue(url), parsed.GetValue(cookies), parsed.GetValue(gathering), parsed.GetValue(hub)),
-            cancellation));
+                parsed.GetValue(versus) ?? [], parsed.GetValue(url), parsed.GetValue(cookies), parsed.GetValue(gathering), parsed.GetValue(hub));
+            return parsed.GetValue(nodes) is [_, ..] counts ? NodesRun.RunAsync(plan, counts, parsed.GetValue(smaller), cancellation) : FanoutRun.RunAsync(plan, cancellation);
+        });
         return command;
     }
 }
