@@ -12,7 +12,7 @@ internal sealed record PageFigures(int Opened, int P50Ms, int P95Ms, double MaxK
 /// The timetable of the break, in shares of its length. Nobody waits for anybody else, so a slow hub does not slow the load.
 /// With 10,730 members and ten minutes, over 7,000 arrive in the first five minutes and over 4,000 read at once.
 /// </summary>
-internal sealed class Lunch(string url, TimeSpan length, CancellationToken cancellation) : IDisposable
+internal sealed class Lunch(string url, Uplink uplink, TimeSpan length, CancellationToken cancellation) : IDisposable
 {
     private const double Arriving = 0.75, Reading = 0.3, Tap = 0.005, Summons = 0.82, Joining = 0.1;
     /// <summary>One member in so many speaks in the gathering: some ten messages a second.</summary>
@@ -26,9 +26,16 @@ internal sealed class Lunch(string url, TimeSpan length, CancellationToken cance
     private TimeSpan _lastRead;
 
     public string Url => url;
+    public Uplink Uplink => uplink;
     public CancellationToken Cancellation => cancellation;
     /// <summary>Phones share their HTTP connections, as they do behind a proxy. Each has a WebSocket of its own.</summary>
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseCookies = false, MaxConnectionsPerServer = 1_000, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5) })
+    public HttpClient Http { get; } = new(new SocketsHttpHandler
+    {
+        UseCookies = false,
+        MaxConnectionsPerServer = 1_000,
+        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(5),
+        ConnectCallback = uplink.ConnectAsync,
+    })
     {
         BaseAddress = new Uri(url),
     };

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Silo.Demo;
 using Spectre.Console;
 using Storage;
 
@@ -18,7 +17,7 @@ internal sealed record NoonFigures(
 /// <summary><c>noon</c>: a lunch break in the demo's enterprise. Everyone opens the app, reads, answers the quiz, chats and joins one gathering.</summary>
 internal static class NoonCommand
 {
-    private const int Everyone = 10_730;
+    public const int Everyone = 10_730;
     private const int Readers = 4_000;
     private const int PageLimitMs = 200;
 
@@ -58,37 +57,20 @@ internal static class NoonCommand
     private static async Task<NoonFigures> RunAsync(string folder, int members, int minutes, string dll, CancellationToken cancellation)
     {
         await using var database = await HubDatabase.OpenAsync(new StorageOptions { Data = folder }, cancellation);
-        await DemoTenant.EnsureAsync(database, folder, cancellation);
-        var (secretary, root) = await database.First<(string, string)>($"""
-            select o.member, o.node from office o join node n on n.id = o.node where n.parent is null and n.kind = 'Committee' and o.role = 'Secretary'
-            """, cancellation);
-        var people = await database.Query<string>($"""
-            select id from member where category in ('Full', 'Probationary', 'Disciplined') order by id <> {secretary}, id limit {members}
-            """, cancellation);
-        await database.Execute($"update credential set must_change = 0", cancellation);
-        var tokens = await Provision.SignInAsync(database, people);
+        var canteen = await Canteen.SetAsync(database, members, cancellation);
         await using var hub = await ServerProcess.StartAsync(
             dll, ["run", "--port", "0", "--data", folder], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
+        using var uplink = new Uplink();
+        await canteen.MorningAsync(hub.Url, uplink);
 
-        using (var morning = new Lunch(hub.Url, TimeSpan.FromSeconds(30), cancellation))
-        {
-            var activists = await database.Query<string>($"select id from member where category = 'Activist'", cancellation);
-            await morning.WarmUpAsync([.. (await Provision.SignInAsync(database, activists)).Select((token, nth) => new Phone(morning, activists[nth], token, nth))]);
-        }
-
-        using var lunch = new Lunch(hub.Url, TimeSpan.FromMinutes(minutes), cancellation);
-        var phones = people.Select((member, nth) => new Phone(lunch, member, tokens[nth], nth)).ToArray();
+        using var lunch = new Lunch(hub.Url, uplink, TimeSpan.FromMinutes(minutes), cancellation);
+        var phones = canteen.Phones(lunch);
         AnsiConsole.WriteLine($"{phones.Length} members at lunch for {minutes} min");
-        var busy = await CpuAsync(hub, () => lunch.PlayAsync(phones, () => Summons.OpenAsync(hub.Url, tokens[0], cancellation, root, subtree: true)));
+        var busy = await CpuAsync(hub, () => lunch.PlayAsync(phones, () => canteen.SummonAsync(hub.Url)));
 
         AnsiConsole.WriteLine("measuring the heartbeats alone");
         await lunch.ReadingStoredAsync();
-        var lost = 0L;
-        foreach (var phone in phones)
-        {
-            lost += await phone.LostAsync(database);
-        }
-
+        var lost = await canteen.LostAsync(phones);
         var idle = await CpuAsync(hub, () => Task.Delay(TimeSpan.FromSeconds(24), cancellation));
         var reading = await CpuAsync(hub, () => lunch.ReadOneMinuteAsync(phones[^Math.Max(1, phones.Length * Readers / Everyone)..]));
         var beats = Math.Max(0, reading.Share - idle.Share) * reading.Took.TotalMinutes;

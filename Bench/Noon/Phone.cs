@@ -20,10 +20,10 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
     private const int ReflectsEvery = 10;
     private static readonly Tally Unmeasured = new();
 
-    private readonly LeanClient _live = new(Unmeasured);
+    private readonly LeanClient _live = new(Unmeasured) { Via = lunch.Uplink.WebSockets };
     private readonly List<(string Room, long Seq)> _posts = [];
     private string _item = "", _chat = "";
-    private long _version, _bytes, _missed;
+    private long _version, _bytes;
     private int _answers;
     private TimeSpan _read;
 
@@ -31,6 +31,9 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
 
     /// <summary>The position of this member's message in the gathering, or 0.</summary>
     public long Spoke { get; private set; }
+
+    /// <summary>Entries of the gathering that never came.</summary>
+    public long Missed { get; private set; }
 
     public Task OpenAsync() => PageAsync("today", async () =>
     {
@@ -131,13 +134,13 @@ internal sealed class Phone(Lunch lunch, string member, string token, int nth) :
             await Task.Delay(TimeSpan.FromSeconds(1), lunch.Cancellation);
         }
 
-        _missed = Math.Abs(_live.Gaps) + Math.Max(0, last - _live.Head);
+        Missed = Math.Abs(_live.Gaps) + Math.Max(0, last - _live.Head);
         await InvokeAsync("Leave", gathering);
     }
 
     public async Task<long> LostAsync(HubDatabase database)
     {
-        var lost = _missed + Math.Max(0, _answers - await database.First<long>($"select count(choice) from quiz_answer where member = {member}"));
+        var lost = Missed + Math.Max(0, _answers - await database.First<long>($"select count(choice) from quiz_answer where member = {member}"));
         foreach (var (room, seq) in _posts)
         {
             lost += 1 - await database.First<long>($"select count(*) from message where gathering = {room} and seq = {seq} and author = {member}");
