@@ -184,6 +184,22 @@ public sealed class RelayTests : IDisposable
         Assert.Equal([1, RoomLimits.BatchCommands, 300 - RoomLimits.BatchCommands], batches);
     }
 
+    [Fact]
+    public async Task What_waits_for_the_answers_of_a_batch_is_done_when_they_come_and_nothing_waits_for_an_idle_gate()
+    {
+        var (committed, done) = (new TaskCompletionSource<RoomAnswer[]>(), new TaskCompletionSource());
+        _gathering.OnSubmit = _ => committed.Task;
+        var gate = Gate();
+        Assert.False(gate.AfterAnswers(done.SetResult));
+
+        var answer = gate.Submit(new Close(Someone.Actor()));
+        Assert.True(gate.AfterAnswers(done.SetResult));
+        Assert.False(done.Task.IsCompleted);
+        committed.SetResult([new RoomAnswer(null, 7)]);
+
+        await Task.WhenAll(answer, done.Task).WaitAsync(TimeSpan.FromSeconds(20));
+    }
+
     [Theory]
     [InlineData(2, null)]
     [InlineData(3, "hub.busy")]

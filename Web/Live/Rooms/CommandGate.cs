@@ -27,6 +27,7 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
     private readonly Lock _gate = new();
     private Queue<Waiter> _waiting = new();
     private bool _running;
+    private Action? _answered;
 
     public bool IsIdle
     {
@@ -62,6 +63,20 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
         return waiter.Task;
     }
 
+    /// <summary>Has one thing done once the batch in flight is answered; false: none is in flight.</summary>
+    public bool AfterAnswers(Action act)
+    {
+        lock (_gate)
+        {
+            if (_running)
+            {
+                _answered = act;
+            }
+
+            return _running;
+        }
+    }
+
     private async Task Run()
     {
         // Whoever comes in the same moment joins the first batch.
@@ -69,11 +84,16 @@ public sealed partial class CommandGate(string gathering, string node, Func<stri
         while (Next() is { } batch)
         {
             var answers = await Send(batch);
+            // A thread takes up first what it queued last, so this comes after the answers.
+            Interlocked.Exchange(ref _answered, null)?.Invoke();
             for (var i = 0; i < batch.Length; i++)
             {
                 batch[i].SetResult(answers is not null && i < answers.Length ? answers[i] : new RoomAnswer(Rulebook.Busy));
             }
         }
+
+        // It came between the last answers and the end.
+        Interlocked.Exchange(ref _answered, null)?.Invoke();
     }
 
     private async Task<RoomAnswer[]?> Send(Waiter[] batch)

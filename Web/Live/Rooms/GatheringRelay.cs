@@ -102,7 +102,12 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                 break;
         }
 
-        Wake();
+        // Whoever posted hears first: on its way back from the grain, each step of an answer would wait for a part of the round.
+        if (Fan.Members <= RelayFan.PartMost || !_gate.AfterAnswers(Wake))
+        {
+            Wake();
+        }
+
         return Task.CompletedTask;
     }
 
@@ -164,8 +169,11 @@ public sealed partial class GatheringRelay : IRelayObserver, IAsyncDisposable
                 long wait;
                 while ((wait = Turn()) == 0)
                 {
-                    // Behind everything that waits for a thread: the sockets first.
-                    await Task.Yield();
+                    // Behind everything that waits for a thread: the sockets first. If nothing waits, yielding would only wake another thread.
+                    if (ThreadPool.PendingWorkItemCount > 0)
+                    {
+                        await Task.Yield();
+                    }
                 }
 
                 _timer.Change(TimeSpan.FromMilliseconds(wait), Timeout.InfiniteTimeSpan);
