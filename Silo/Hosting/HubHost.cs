@@ -15,6 +15,7 @@ using Silo.Commands;
 using Silo.Demo;
 using Silo.Settings;
 using Storage;
+using Web.Live.Sockets;
 
 namespace Silo.Hosting;
 
@@ -95,7 +96,11 @@ internal static class HubHost
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.AddServerHeader = false;
-            kestrel.Listen(settings.Listen, settings.Port, listen => Encrypt(listen, certificate));
+            kestrel.Listen(settings.Listen, settings.Port, listen =>
+            {
+                Encrypt(listen, certificate);
+                Handover.Offer(listen);
+            });
         });
         certificate?.AddWatch(builder.Services, $"{Environment.MachineName}:{settings.Port}");
         builder.Logging.ClearProviders();

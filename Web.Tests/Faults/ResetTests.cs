@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Net.WebSockets;
-using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Web.Live.Connections;
@@ -24,7 +24,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     public async Task A_ping_to_a_client_that_has_gone_harms_nobody_else()
     {
         var (client, accepted) = await ConnectAsync();
-        var connection = Over(accepted, new DefaultHttpContext());
+        var connection = Over(accepted, new DefaultConnectionContext());
         await connection.Transport.Output.WriteAsync("{}"u8.ToArray());
         // What the kernel says to a send once the other side is gone.
         accepted.Shutdown(SocketShutdown.Send);
@@ -39,9 +39,9 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
     }
 
     [Fact]
-    public async Task A_connection_whose_request_is_over_may_be_cut_any_time()
+    public async Task A_connection_that_is_over_may_be_cut_any_time()
     {
-        var context = new DefaultHttpContext();
+        var context = new DefaultConnectionContext();
         var (client, accepted) = await ConnectAsync();
         var connection = Over(accepted, context);
         // The server has closed the socket before the hub says goodbye.
@@ -49,7 +49,7 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         client.Dispose();
 
         await connection.CloseAsync(Task.CompletedTask, TimeSpan.Zero);
-        context.Uninitialize();
+        await context.DisposeAsync();
 
         connection.Abort();
     }
@@ -190,9 +190,9 @@ public sealed class ResetTests(HubServer server) : IClassFixture<HubServer>
         return (client, await listener.AcceptSocketAsync());
     }
 
-    private static SocketConnection Over(Socket accepted, HttpContext context)
+    private static SocketConnection Over(Socket accepted, ConnectionContext context)
     {
-        var stream = new SocketStream(Stream.Null, new NetworkStream(accepted), CancellationToken.None);
-        return new SocketConnection("c-1", context, WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true }), stream);
+        var stream = new SocketStream(Stream.Null, new NetworkStream(accepted));
+        return new SocketConnection("c-1", context, WebSocket.CreateFromStream(stream, new WebSocketCreationOptions { IsServer = true }), stream) { Caller = ("m-1", "s-1") };
     }
 }

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Web.Live.Sockets;
 
@@ -96,23 +95,23 @@ public sealed class SocketWireTests : IAsyncLifetime
     [Fact]
     public void Where_the_hub_encrypts_bytes_take_the_servers_stream()
     {
-        var context = new DefaultHttpContext();
-        context.Features.Set<IConnectionSocketFeature>(new Accepted(_server));
-        Assert.IsType<SocketWire>(SocketUpgrade.WireOf(context, Stream.Null));
+        var connection = new FeatureCollection();
+        connection.Set<IConnectionSocketFeature>(new Accepted(_server));
+        Assert.NotNull(SocketStream.DirectWire(connection));
 
-        context.Features.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
+        connection.Set<ITlsConnectionFeature>(new TlsConnectionFeature());
 
-        Assert.Same(Stream.Null, SocketUpgrade.WireOf(context, Stream.Null));
-        Assert.Same(Stream.Null, SocketUpgrade.WireOf(new DefaultHttpContext(), Stream.Null));
+        Assert.Null(SocketStream.DirectWire(connection));
+        Assert.Null(SocketStream.DirectWire(new FeatureCollection()));
     }
 
     [Fact]
     public void A_client_that_is_gone_before_the_upgrade_is_the_servers_to_tell()
     {
-        var context = new DefaultHttpContext();
-        context.Features.Set<IConnectionSocketFeature>(new Accepted(new Socket(SocketType.Stream, ProtocolType.Tcp)));
+        var connection = new FeatureCollection();
+        connection.Set<IConnectionSocketFeature>(new Accepted(new Socket(SocketType.Stream, ProtocolType.Tcp)));
 
-        Assert.Same(Stream.Null, SocketUpgrade.WireOf(context, Stream.Null));
+        Assert.Null(SocketStream.DirectWire(connection));
     }
 
     // Kinds and lengths of the next frames.

@@ -15,6 +15,7 @@ using Orleans;
 using Silo.Hosting;
 using Storage;
 using Web.Hosting;
+using Web.Live.Sockets;
 
 namespace Web.Tests.Support;
 
@@ -80,7 +81,7 @@ public class HubServer : IAsyncLifetime
 
         _database = await HubDatabase.OpenAsync(Storage);
         var builder = WebApplication.CreateSlimBuilder();
-        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0, Handover.Offer));
         builder.Logging.ClearProviders();
         builder.Logging.SetMinimumLevel(LogLevel.Trace);
         builder.Logging.AddFilter("Orleans", LogOfFrameworks);

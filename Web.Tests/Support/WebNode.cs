@@ -1,13 +1,18 @@
 using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using Grains;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Storage;
 using Web.Hosting;
+using Web.Live.Sockets;
 
 namespace Web.Tests.Support;
 
@@ -22,10 +27,16 @@ public sealed class WebNode : IAsyncDisposable
 
     public string Origin => _app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First();
 
-    public static async Task<WebNode> StartAsync(HubServer hub)
+    /// <param name="certificate">With it, the node encrypts.</param>
+    /// <param name="first">Sees each request before the hub does.</param>
+    public static async Task<WebNode> StartAsync(HubServer hub, X509Certificate2? certificate = null, Action<HttpContext>? first = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
-        builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen =>
+            Handover.Offer(certificate is null ? listen : listen.UseHttps(new TlsHandshakeCallbackOptions
+            {
+                OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificate = certificate }),
+            }))));
         builder.Logging.ClearProviders();
         builder.Services.AddSingleton<TimeProvider>(hub.Clock);
         builder.Services.AddSingleton(hub.GrainFactory);
@@ -33,6 +44,11 @@ public sealed class WebNode : IAsyncDisposable
         builder.Services.AddHubGrains();
         builder.Services.AddHubWeb(hub.Settings);
         var app = builder.Build();
+        app.Use((context, next) =>
+        {
+            first?.Invoke(context);
+            return next(context);
+        });
         app.UseHubWeb();
         app.MapHubWeb();
         await app.StartAsync();

@@ -15,6 +15,7 @@ using Web.Live.Node;
 using Web.Live.Rooms;
 using Web.Live.Sockets;
 using Web.Live.Wire;
+using Web.SignIn;
 using Web.Telemetry;
 
 namespace Web.Live;
@@ -92,11 +93,11 @@ public static class LiveServices
         return services;
     }
 
-    /// <summary>Maps the hub; who is not signed in, or has to set a password first, gets no socket.</summary>
+    /// <summary>Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs <see cref="Handover.Offer"/>.</summary>
     public static IEndpointConventionBuilder MapHubLive(this IEndpointRouteBuilder endpoints, string path = "/hub")
     {
         var sockets = endpoints.CreateApplicationBuilder();
-        LiveSockets.Offer(sockets);
+        sockets.UseWebSockets();
         sockets.Run(Admit);
         return endpoints.Map(path, sockets.Build());
     }
@@ -104,18 +105,18 @@ public static class LiveServices
     private static Task Admit(HttpContext context)
     {
         var user = context.User;
-        if (user.FindFirst(HubConnections.MemberClaim) is null || user.FindFirst(HubConnections.SessionClaim) is null)
+        if (user.FindFirst(Caller.MemberClaim) is null || user.FindFirst(Caller.SessionClaim) is null)
         {
             context.Response.StatusCode = StatusCodes.Status401Unauthorized;
             return Task.CompletedTask;
         }
 
-        if (user.HasClaim(static c => c.Type == HubConnections.MustChangeClaim))
+        if (user.MustChange())
         {
             context.Response.StatusCode = StatusCodes.Status403Forbidden;
             return Task.CompletedTask;
         }
 
-        return context.RequestServices.GetRequiredService<LiveSockets>().ServeAsync(context);
+        return context.RequestServices.GetRequiredService<LiveSockets>().AcceptAsync(context);
     }
 }

@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Grains.Gatherings;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
 using Web.Live.Node;
 using Web.Live.Rooms;
+using Web.Live.Sockets;
 using Web.Live.Wire;
 
 namespace Web.Live.Connections;
@@ -16,10 +18,6 @@ namespace Web.Live.Connections;
 public sealed partial class HubConnections(
     RelayDirectory relays, ActorReader actors, LiveMeter meter, TimeProvider time, ILogger<HubConnections> logger) : HubLifetimeManager<ActivityHub>
 {
-    /// <summary>Claims that sign-in sets; the last is there only while a new password has to be set.</summary>
-    public const string MemberClaim = "member";
-    public const string SessionClaim = "session";
-    public const string MustChangeClaim = "must-change";
     /// <summary>Connections of one member; one more ends the oldest.</summary>
     public const int ConnectionsMost = 10;
     /// <summary>How long a write may be stuck.</summary>
@@ -79,15 +77,8 @@ public sealed partial class HubConnections(
     public override async Task OnConnectedAsync(HubConnectionContext connection)
     {
         ArgumentNullException.ThrowIfNull(connection);
-        var member = connection.User.FindFirst(MemberClaim)?.Value;
-        var session = connection.User.FindFirst(SessionClaim)?.Value;
+        var (member, session) = connection.Features.GetRequiredFeature<SocketConnection>().Caller;
         var outlet = new HubOutlet(connection);
-        if (member is null || session is null || connection.User.HasClaim(static c => c.Type == MustChangeClaim))
-        {
-            Refuse(outlet, ByeCode.SignedOut);
-            return;
-        }
-
         Interlocked.Increment(ref _arriving);
         try
         {

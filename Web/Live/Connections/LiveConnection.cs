@@ -49,6 +49,7 @@ public sealed class LiveConnection
 
     /// <summary>It shows places, slots, claims or marks, and hears of every change to them.</summary>
     public bool WatchesPages { get; set; }
+    public bool IsOpen => _outlet.IsOpen;
     public bool IsBusy => Volatile.Read(ref _busySince) != 0;
 
     /// <summary>Enters or leaves a room once the last such move is done. Calls run side by side, and a leave must not overtake its join.</summary>

@@ -10,6 +10,9 @@ public abstract class Outlet
 {
     public abstract string Id { get; }
 
+    /// <summary>False once nothing written can reach the client any more.</summary>
+    public virtual bool IsOpen => true;
+
     /// <summary>Hands the bytes over; incomplete while the client's buffer is full.</summary>
     public abstract ValueTask WriteAsync(ReadyMessage message);
 
@@ -26,15 +29,17 @@ public abstract class Outlet
 /// <summary>A SignalR connection as an outlet.</summary>
 public sealed class HubOutlet(HubConnectionContext connection) : Outlet
 {
+    private readonly OutboundFrames _frames = connection.Features.GetRequiredFeature<SocketConnection>().Frames;
+
     public override string Id => connection.ConnectionId;
 
-    private readonly SocketConnection _socket = connection.Features.GetRequiredFeature<SocketConnection>();
+    public override bool IsOpen => _frames.IsOpen;
 
-    public override ValueTask WriteAsync(ReadyMessage message) => _socket.SendAsync(message);
+    public override ValueTask WriteAsync(ReadyMessage message) => _frames.SendAsync(message.Frame);
 
-    public override void Seat(RelaySeat seat) => _socket.AfterAnswer(() => seat.Ready = true);
+    public override void Seat(RelaySeat seat) => _frames.AfterFlush(() => seat.Ready = true);
 
     public override void Abort() => connection.Abort();
 
-    public override void Cut() => _socket.Abort();
+    public override void Cut() => connection.Features.GetRequiredFeature<SocketConnection>().Abort();
 }

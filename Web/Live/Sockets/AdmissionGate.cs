@@ -1,6 +1,8 @@
 using Grains.Rules;
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Web.Api;
 using Web.Live.Node;
 using Web.Security;
@@ -42,9 +44,27 @@ public sealed class AdmissionGate(RequestDelegate next, Admission admission, Liv
             }
             finally
             {
-                admission.Leave(address);
+                Leave(context, address);
             }
         }
+    }
+
+    // A socket outlives its request, and counts for its address until the connection ends.
+    private void Leave(HttpContext context, string address)
+    {
+        if (context.Response.StatusCode != StatusCodes.Status101SwitchingProtocols)
+        {
+            admission.Leave(address);
+            return;
+        }
+
+        context.Features.GetRequiredFeature<IConnectionCompleteFeature>().OnCompleted(
+            held =>
+            {
+                admission.Leave((string)held);
+                return Task.CompletedTask;
+            },
+            address);
     }
 
     private Task TurnAway(HttpContext context, string reason)

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
+using System.Net.WebSockets;
 using System.Security.Cryptography;
-using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
+using Web.SignIn;
 
 namespace Web.Live.Sockets;
 
@@ -25,46 +27,22 @@ public sealed class LiveSockets(IServiceProvider services)
 
     public int Count => _all.Count;
 
-    /// <summary>Lets requests become WebSockets that <see cref="ServeAsync"/> can serve.</summary>
-    public static void Offer(IApplicationBuilder app) => app
-        .Use(static (context, next) =>
-        {
-            if (context.Features.Get<IHttpUpgradeFeature>() is { } server)
-            {
-                var upgrade = new SocketUpgrade(context, server);
-                context.Features.Set<IHttpUpgradeFeature>(upgrade);
-                context.Features.Set(upgrade);
-            }
-
-            return next(context);
-        })
-        .UseWebSockets();
-
-    /// <summary>Serves one connection to its end.</summary>
-    public async Task ServeAsync(HttpContext context)
+    /// <summary>Answers a handshake. The request ends there; its connection is served afterwards (<see cref="Handover"/>).</summary>
+    public async Task AcceptAsync(HttpContext context)
     {
-        if (!context.WebSockets.IsWebSocketRequest || context.Features.Get<SocketUpgrade>() is not { IsUpgradableRequest: true } upgrade)
+        if (!context.WebSockets.IsWebSocketRequest || context.Features.Get<IHttpUpgradeFeature>() is not { IsUpgradableRequest: true })
         {
             context.Response.StatusCode = StatusCodes.Status400BadRequest;
             return;
         }
 
-        // What guards a page (its content policy alone is a kilobyte) says nothing to a socket, and would be held as long as it lives.
+        var handover = context.Features.GetRequiredFeature<Handover>();
+        var caller = (context.User.Member(), context.User.Session());
+        // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
         context.Response.Headers.Clear();
-        using var socket = await context.WebSockets.AcceptWebSocketAsync(Plain);
-        var connection = new SocketConnection(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)), context, socket, upgrade.Stream!);
-        _all[connection.ConnectionId] = connection;
-        var reading = connection.ReadAsync();
-        try
-        {
-            // Not asked for at the start, because SignalR then compiles a call for every method of the hub.
-            await services.GetRequiredService<HubConnectionHandler<ActivityHub>>().OnConnectedAsync(connection);
-        }
-        finally
-        {
-            await connection.CloseAsync(reading, CloseMost);
-            _all.TryRemove(connection.ConnectionId, out _);
-        }
+        // This WebSocket belongs to the request and is never used. Disposing of it would cut the connection.
+        _ = await context.WebSockets.AcceptWebSocketAsync(Plain);
+        handover.To(transport => ServeAsync(transport, caller));
     }
 
     /// <summary>To be called once a second. Who cannot be served any more is ended; the others do not notice.</summary>
@@ -89,6 +67,25 @@ public sealed class LiveSockets(IServiceProvider services)
         foreach (var (_, connection) in _all)
         {
             connection.Abort();
+        }
+    }
+
+    private async Task ServeAsync(ConnectionContext transport, (string Member, string Session) caller)
+    {
+        var stream = SocketStream.Over(transport);
+        using var socket = WebSocket.CreateFromStream(stream, isServer: true, subProtocol: null, keepAliveInterval: TimeSpan.Zero);
+        var connection = new SocketConnection(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)), transport, socket, stream) { Caller = caller };
+        _all[connection.ConnectionId] = connection;
+        var reading = connection.ReadAsync();
+        try
+        {
+            // Not asked for at the start, because SignalR then compiles a call for every method of the hub.
+            await services.GetRequiredService<HubConnectionHandler<ActivityHub>>().OnConnectedAsync(connection);
+        }
+        finally
+        {
+            await connection.CloseAsync(reading, CloseMost);
+            _all.TryRemove(connection.ConnectionId, out _);
         }
     }
 }

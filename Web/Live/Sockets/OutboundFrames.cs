@@ -28,6 +28,9 @@ public sealed class OutboundFrames(Stream wire) : PipeWriter
     /// <summary>SignalR has answered the handshake: messages may follow.</summary>
     public bool Begun { get; private set; }
 
+    /// <summary>Neither the close has gone out nor is the socket closed.</summary>
+    public bool IsOpen => !_closed && wire is not SocketWire { Socket.SafeHandle.IsClosed: true };
+
     /// <summary>Whether anything went out since this was last asked.</summary>
     public bool TakeSpoke()
     {

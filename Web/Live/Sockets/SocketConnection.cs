@@ -1,10 +1,7 @@
 using System.IO.Pipelines;
 using System.Net.WebSockets;
-using System.Security.Claims;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Live.Sockets;
@@ -15,14 +12,14 @@ namespace Web.Live.Sockets;
 /// thousands of them cost. What goes wrong with it stays with it: whoever beats, writes to or ends many of them is never
 /// thrown at.
 /// </summary>
-public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnectionUserFeature, IConnectionHeartbeatFeature,
-    ITransferFormatFeature, IConnectionInherentKeepAliveFeature, IHttpContextFeature
+public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnectionHeartbeatFeature,
+    ITransferFormatFeature, IConnectionInherentKeepAliveFeature
 {
     private static readonly PipeOptions Inward = new(
         readerScheduler: PipeScheduler.Inline, writerScheduler: PipeScheduler.Inline,
         pauseWriterThreshold: LiveServices.InboundFrameMost * 2, resumeWriterThreshold: LiveServices.InboundFrameMost, useSynchronizationContext: false);
 
-    private readonly HttpContext _context;
+    private readonly ConnectionContext _transport;
     private readonly WebSocket _socket;
     private readonly SocketStream _stream;
     private readonly Pipe _in = new(Inward);
@@ -32,19 +29,12 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     private int _silent;
 
     /// <param name="socket">Stands on <paramref name="stream"/>.</param>
-    public SocketConnection(string id, HttpContext context, WebSocket socket, SocketStream stream)
+    public SocketConnection(string id, ConnectionContext transport, WebSocket socket, SocketStream stream)
     {
-        (ConnectionId, _context, _socket, _stream) = (id, context, socket, stream);
+        (ConnectionId, _transport, _socket, _stream) = (id, transport, socket, stream);
         Transport = this;
-        User = context.User;
-        ConnectionClosed = context.RequestAborted;
-        Features = new FeatureCollection(7);
-        Features.Set<IConnectionUserFeature>(this);
-        Features.Set<IConnectionHeartbeatFeature>(this);
-        Features.Set<ITransferFormatFeature>(this);
-        Features.Set<IConnectionInherentKeepAliveFeature>(this);
-        Features.Set<IHttpContextFeature>(this);
-        Features.Set(this);
+        ConnectionClosed = transport.ConnectionClosed;
+        Features = new OwnFeatures(this);
     }
 
     public override string ConnectionId { get; set; }
@@ -53,10 +43,12 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     public override IDuplexPipe Transport { get; set; }
     public override CancellationToken ConnectionClosed { get; set; }
 
+    /// <summary>Who was signed in at the handshake, and with which session.</summary>
+    public required (string Member, string Session) Caller { get; init; }
+    public OutboundFrames Frames => _stream.Frames;
+
     PipeReader IDuplexPipe.Input => _in.Reader;
-    PipeWriter IDuplexPipe.Output => _stream.Frames;
-    public ClaimsPrincipal? User { get; set; }
-    HttpContext? IHttpContextFeature.HttpContext { get => _context; set => throw new NotSupportedException(); }
+    PipeWriter IDuplexPipe.Output => Frames;
     TransferFormat ITransferFormatFeature.SupportedFormats => TransferFormat.Text;
     TransferFormat ITransferFormatFeature.ActiveFormat { get; set; } = TransferFormat.Text;
     // SignalR would ping who gets nothing from itself, and it knows nothing of the live path: Beat() pings.
@@ -70,21 +62,15 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
         }
     }
 
-    /// <summary>Hands over what is encoded already. Incomplete while the client's buffer is full.</summary>
-    public ValueTask SendAsync(ReadyMessage message) => _stream.Frames.SendAsync(message.Frame);
-
-    /// <summary>Has something done once the answer being written is on its way.</summary>
-    public void AfterAnswer(Action act) => _stream.Frames.AfterFlush(act);
-
     /// <summary>A second went by: who got nothing for long is pinged, and SignalR gives up who does not answer.</summary>
     public void Beat()
     {
         _stream.Beat();
-        _silent = _stream.Frames.TakeSpoke() ? 0 : _silent + 1;
-        if (_stream.Frames.Begun && _silent >= LiveServices.KeepAlive.TotalSeconds)
+        _silent = Frames.TakeSpoke() ? 0 : _silent + 1;
+        if (Frames.Begun && _silent >= LiveServices.KeepAlive.TotalSeconds)
         {
             _silent = 0;
-            _stream.Frames.Ping();
+            Frames.Ping();
         }
 
         lock (_beats)
@@ -99,12 +85,12 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     /// <summary>Ends it at once, whatever is under way; nothing where it has ended.</summary>
     public override void Abort(ConnectionAbortedException abortReason)
     {
-        // The request's context is not to be touched once the request is over.
+        // The server's connection is not to be touched once it is given back.
         lock (_beats)
         {
             if (!_ended)
             {
-                _context.Abort();
+                _transport.Abort(abortReason);
             }
         }
     }
@@ -143,11 +129,12 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     public async Task CloseAsync(Task reading, TimeSpan most)
     {
         await _in.Reader.CompleteAsync();
-        await SayGoodbyeAsync(reading).WaitAsync(most).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!reading.IsCompleted)
+        var done = Task.WhenAll(reading, SayGoodbyeAsync());
+        await done.WaitAsync(most).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!done.IsCompleted)
         {
             Abort();
-            await reading;
+            await done.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         lock (_beats)
@@ -157,9 +144,5 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     }
 
     // A client that reads nothing does not get it.
-    private async Task SayGoodbyeAsync(Task reading)
-    {
-        await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
-        await reading;
-    }
+    private async Task SayGoodbyeAsync() => await _socket.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
 }

@@ -1,5 +1,5 @@
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Web.Live.Sockets;
@@ -11,7 +11,7 @@ namespace Web.Live.Sockets;
 /// </summary>
 /// <param name="server">Where the client's bytes come from.</param>
 /// <param name="wire">Where the bytes for the client go.</param>
-public sealed class SocketStream(Stream server, Stream wire, CancellationToken closed) : Stream
+public sealed class SocketStream(Stream server, Stream wire) : Stream
 {
     /// <summary>Bytes that may have come in and carried nothing: so many at once, and so many more each second.</summary>
     public const int EmptyMost = 16 * 1024, EmptyASecond = 2 * 1024;
@@ -25,6 +25,13 @@ public sealed class SocketStream(Stream server, Stream wire, CancellationToken c
 
     public OutboundFrames Frames { get; } = new(wire);
 
+    public static SocketStream Over(ConnectionContext connection) =>
+        new(connection.Transport.Input.AsStream(leaveOpen: true), DirectWire(connection.Features) ?? connection.Transport.Output.AsStream(leaveOpen: true));
+
+    /// <summary>Past the server, which goes on reading and closes the socket. Null where it encrypts: then it has to write too.</summary>
+    public static SocketWire? DirectWire(IFeatureCollection connection) =>
+        connection.Get<ITlsConnectionFeature>() is null && connection.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket ? new SocketWire(socket) : null;
+
     /// <summary>So many of the bytes that came in were a message's.</summary>
     public void Carried(int bytes) => _carried += bytes;
 
@@ -33,7 +40,7 @@ public sealed class SocketStream(Stream server, Stream wire, CancellationToken c
 
     /// <summary>Without a buffer it waits until there is something to read, and holds nothing meanwhile.</summary>
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-        buffer.IsEmpty ? server.ReadAsync(buffer, closed) : CountAsync(server.ReadAsync(buffer, closed));
+        buffer.IsEmpty ? server.ReadAsync(buffer, cancellationToken) : CountAsync(server.ReadAsync(buffer, cancellationToken));
 
     /// <summary>The WebSocket writes while it reads, and only to answer.</summary>
     public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
@@ -71,25 +78,4 @@ public sealed class SocketStream(Stream server, Stream wire, CancellationToken c
         _read += got;
         return _read - _carried - _forgiven <= EmptyMost ? got : throw new IOException("The client sends frames without end that carry nothing.");
     }
-}
-
-/// <summary>Has the framework's handshake end in a <see cref="SocketStream"/>, so that frames which are ready can go past its WebSocket.</summary>
-public sealed class SocketUpgrade(HttpContext context, IHttpUpgradeFeature server) : IHttpUpgradeFeature
-{
-    public bool IsUpgradableRequest => server.IsUpgradableRequest;
-
-    /// <summary>Null before the upgrade.</summary>
-    public SocketStream? Stream { get; private set; }
-
-    public async Task<Stream> UpgradeAsync()
-    {
-        var stream = await server.UpgradeAsync();
-        return Stream = new SocketStream(stream, WireOf(context, stream), context.RequestAborted);
-    }
-
-    /// <summary>Past the server, which writes nothing more after the upgrade: it goes on reading, and closes the socket. Where it encrypts, it writes too.</summary>
-    public static Stream WireOf(HttpContext context, Stream stream) =>
-        context.Features.Get<ITlsConnectionFeature>() is null && context.Features.Get<IConnectionSocketFeature>()?.Socket is { Connected: true } socket
-            ? new SocketWire(socket)
-            : stream;
 }
