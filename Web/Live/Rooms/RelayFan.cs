@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Grains.Gatherings;
 using Web.Live.Connections;
 using Web.Live.Node;
@@ -23,6 +24,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
 
     /// <summary>Connections that are written to before other work has a turn.</summary>
     public const int PartMost = 256;
+    private const int LookAhead = 32;
 
     private readonly Lock _gate = new();
     private readonly List<RelaySeat> _coming = [];
@@ -137,9 +139,11 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
     private bool SendSome()
     {
         var until = Math.Min(_seats.Count, _at + PartMost);
-        for (; _at < until; _at++)
+        while (_at < until)
         {
-            _sent += Send(_seats[_at]);
+            var some = CollectionsMarshal.AsSpan(_seats)[_at..Math.Min(until, _at + LookAhead)];
+            _at += some.Length;
+            Send(some);
         }
 
         if (_at < _seats.Count)
@@ -175,14 +179,25 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         return true;
     }
 
+    // From a seat to its socket are seven objects, and since the last round all have dropped out of the processor's cache.
+    // In a loop without system calls it fetches those of many seats side by side, instead of waiting for each in turn.
+    private void Send(ReadOnlySpan<RelaySeat> seats)
+    {
+        Span<bool> open = stackalloc bool[LookAhead];
+        for (var i = 0; i < seats.Length; i++)
+        {
+            open[i] = !seats[i].Left && seats[i].Connection.IsOpen;
+        }
+
+        for (var i = 0; i < seats.Length; i++)
+        {
+            _sent += open[i] && !seats[i].Left ? Send(seats[i]) : 0;
+        }
+    }
+
     private int Send(RelaySeat seat)
     {
         var connection = seat.Connection;
-        if (seat.Left)
-        {
-            return 0;
-        }
-
         // Noted first: the counts go out once, and this seat may be skipped.
         seat.NeedsCounts |= _countsDue;
         if (!seat.Ready || connection.IsBusy)
