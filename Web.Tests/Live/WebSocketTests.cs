@@ -1,6 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Live;
+using Web.Live.Sockets;
+using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;
@@ -96,6 +100,51 @@ public sealed class WebSocketTests(HubServer server)
         }
     }
 
+    [Fact]
+    public async Task An_encrypted_socket_works_on_after_the_request_that_opened_it_is_forgotten()
+    {
+        var request = new WeakReference(null);
+        using var certificate = Certificates.Create("hub", DateTimeOffset.UtcNow.AddDays(1));
+        await using var node = await WebNode.StartAsync(server, certificate, context => request.Target = context);
+        using var caller = await server.SignInAsync(Tenant.Member);
+        using var socket = await HubSocket.OpenAsync(node.Origin, caller.Token, node.Origin, certificate);
+        Assert.Equal("ok", HubSocket.OutcomeOf(await socket.InvokeAsync("Hello", "{}")));
+
+        Assert.True(SpinWait.SpinUntil(
+            () =>
+            {
+                GC.Collect();
+                return !request.IsAlive;
+            },
+            Patience));
+
+        Assert.Equal("request.invalid", HubSocket.OutcomeOf(await socket.InvokeAsync("Join", $"\"{new string('x', 30_000)}\"", "null", "null")));
+    }
+
+    [Fact]
+    public async Task A_socket_counts_for_its_address_until_it_ends()
+    {
+        var own = IPAddress.Parse("127.0.0.77");
+        var (admission, options) = (server.Services.GetRequiredService<Admission>(), server.Services.GetRequiredService<LiveOptions>());
+        var before = options.ConnectionsPerAddress;
+        try
+        {
+            using var raw = await OpenAsync(own);
+            await raw.GetStream().WriteAsync(Encode(Opcode.Ping, ""));
+            await raw.GetStream().ReadExactlyAsync(new byte[2]);
+            options.ConnectionsPerAddress = 1;
+            Assert.False(admission.TryEnter($"{own}"));
+
+            raw.Close();
+
+            Assert.True(SpinWait.SpinUntil(() => admission.TryEnter($"{own}"), Patience));
+        }
+        finally
+        {
+            options.ConnectionsPerAddress = before;
+        }
+    }
+
     public static TheoryData<string, byte[]> Empty => new()
     {
         { "pings", Encode(Opcode.Ping, "") },
@@ -137,10 +186,10 @@ public sealed class WebSocketTests(HubServer server)
         Assert.False(patience.IsCancellationRequested, $"{what}: still open after {sent} bytes");
     }
 
-    private async Task<TcpClient> OpenAsync()
+    private async Task<TcpClient> OpenAsync(IPAddress? from = null)
     {
         using var caller = await server.SignInAsync(Tenant.Member);
-        var raw = new TcpClient();
+        var raw = new TcpClient(new IPEndPoint(from ?? IPAddress.Loopback, 0));
         await raw.ConnectAsync(IPAddress.Loopback, new Uri(server.Origin).Port);
         await raw.GetStream().WriteAsync(Handshake(caller.Token!));
         var head = await HeadAsync(raw.GetStream());

@@ -1,4 +1,5 @@
 using System.Net.WebSockets;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
 
@@ -20,9 +21,10 @@ public sealed class HubSocket : IDisposable
     public int Status { get; private set; }
 
     /// <summary>Opens a socket with the cookie and an Origin; null sends none.</summary>
-    public static async Task<HubSocket> OpenAsync(string origin, string? token, string? claimedOrigin)
+    public static async Task<HubSocket> OpenAsync(string origin, string? token, string? claimedOrigin, X509Certificate? trusted = null)
     {
         var hub = new HubSocket();
+        hub._socket.Options.RemoteCertificateValidationCallback = trusted is null ? null : (_, shown, _, _) => trusted.Equals(shown);
         hub._socket.Options.CollectHttpResponseDetails = true;
         if (claimedOrigin is not null)
         {
