@@ -119,3 +119,16 @@ describe('backoff', () => {
     expect(backoff(3, 1_234, () => 1)).toBe(1_234)
   })
 })
+
+describe('an answer that was asked for before the connection came up', () => {
+  it('is stale, even where it is only read afterwards', async () => {
+    const { connection } = setUp()
+    const askedAt = Date.now() - 1_000
+    await new Promise<void>((up) => {
+      connection.onUp(up)
+      connection.start()
+    })
+    expect((await connection.readDuring('news', async () => 1, askedAt)).stale).toBe(true)
+    expect((await connection.readDuring('news', async () => 1)).stale).toBe(false)
+  })
+})

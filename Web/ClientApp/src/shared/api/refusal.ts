@@ -1,4 +1,3 @@
-import { shallowRef } from 'vue'
 import type { Refusal, Sentence } from '@/shared/api/wire'
 
 /** Thrown by every HTTP call that was not answered with success. */
@@ -18,9 +17,6 @@ export const UNREACHABLE: Refusal = {
   zh: '连不上服务器，请检查网络后重试。',
   en: 'The server cannot be reached. Check the network and try again.',
 }
-
-/** The newest word of it on the screen; older ones fall silent, and all of them once the hub is reached. */
-export const unreachable = shallowRef<Refusal>()
 
 /** The hub answered something that is no refusal of ours, such as a proxy's error page. */
 export const UNEXPECTED: Refusal = {

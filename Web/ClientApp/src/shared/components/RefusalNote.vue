@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, toRaw, watch } from 'vue'
-import { UNREACHABLE, unreachable } from '@/shared/api/refusal'
+import { UNREACHABLE } from '@/shared/api/refusal'
+import { unreachable } from '@/shared/api/unreachable'
 import type { Refusal } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'
 

@@ -1,4 +1,5 @@
-import { RefusedError, UNEXPECTED, UNREACHABLE, unreachable } from '@/shared/api/refusal'
+import { RefusedError, UNEXPECTED, UNREACHABLE } from '@/shared/api/refusal'
+import { unreachable } from '@/shared/api/unreachable'
 import type { Ack } from '@/shared/api/wire'
 import type { LiveConnection } from './connection'
 

@@ -8,7 +8,7 @@ import { backoff } from './backoff'
  */
 export type Status = 'connecting' | 'live' | 'offline' | 'stopped'
 
-/** The part of SignalR's HubConnection that is used; tests stand in for it. */
+/** One socket to the hub, from its opening to its end; tests stand in for it. */
 export interface Wire {
   start(): Promise<void>
   stop(): Promise<void>
@@ -58,6 +58,7 @@ export class LiveConnection {
   private timer?: ReturnType<typeof setTimeout>
   private bye?: Bye
   private calm = false
+  private upAt = 0
   private readonly handlers = new Map<string, Set<Handler>>()
   private readonly ups = new Set<() => void>()
 
@@ -111,11 +112,12 @@ export class LiveConnection {
 
   /**
    * Reads something that an event keeps up to date. The answer may be older than the events that overtook it, so these
-   * come with it. `stale`: the connection came up meanwhile, and events before that may have been missed.
+   * come with it. `at`: when it was asked for. `stale`: the connection came up since then, and events before that may have
+   * been missed.
    */
-  async readDuring<E extends keyof Events, T>(event: E, read: () => Promise<T>) {
-    const [at, heard] = [Date.now(), [] as Events[E][]]
-    const wasDown = this.status !== 'live'
+  async readDuring<E extends keyof Events, T>(event: E, read: () => Promise<T>, at = Date.now()) {
+    const heard: Events[E][] = []
+    const wasDown = this.status !== 'live' || (at < this.upAt && this.upAt <= Date.now())
     const off = this.on(event, (it) => void heard.push(it))
     try {
       const answer = await read()
@@ -145,6 +147,7 @@ export class LiveConnection {
       if (generation !== this.generation) return void wire.stop()
       this.attempt = 0
       this.calm = hello.calm ?? false
+      this.upAt = Date.now()
       this.options.onHello(hello)
       this.become('live')
       for (const up of this.ups) up()

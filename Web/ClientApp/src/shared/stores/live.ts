@@ -2,7 +2,7 @@ import { defineStore } from 'pinia'
 import { computed, markRaw, ref, shallowRef, watch } from 'vue'
 import { sayIn } from '@/shared/api/consultations'
 import { getTogether, readAhead } from '@/shared/api/http'
-import { unreachable } from '@/shared/api/refusal'
+import { unreachable } from '@/shared/api/unreachable'
 import type { Ack, Bye } from '@/shared/api/wire'
 import { LiveConnection, type ConnectionOptions, type Status } from '@/shared/live/connection'
 import { serverSaid } from '@/shared/live/clock'
@@ -50,15 +50,16 @@ export const useLive = defineStore('live', () => {
   const connection = markRaw(new LiveConnection(options))
   connection.on('points', points.pushed)
   connection.on('news', () => readAhead.clear())
+  connection.on('study', () => readAhead.delete('/api/study'))
   connection.on('notice', (notice) => {
-    // A card that appears after this would show what was read before it.
-    readAhead.clear()
+    // A card that appears after this would show what was read before it. No card shows that a summons was seen.
+    if (notice.kind !== 'inbox') readAhead.clear()
     // How far a chat was read shows in the list of chats alone.
     if (notice.kind === 'own' && notice.id !== 'read') void own.load()
   })
   connection.onUp(() => {
     if (location.pathname === '/')
-      getTogether('/api/today/cards', {
+      void getTogether('/api/today/cards', {
         own: '/api/me/own',
         notices: '/api/me/notices',
         consultations: '/api/consultations',

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia'
 import { ref, shallowRef, watch } from 'vue'
 import { readNow } from '@/shared/api/gatherings'
+import { askedAt } from '@/shared/api/http'
 import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import { serverNow } from '@/shared/live/clock'
@@ -45,7 +46,11 @@ export const useNowStore = defineStore('now', () => {
     loading.value = true
     try {
       await live.connection.left
-      const { answer, at, heard, stale } = await live.connection.readDuring('news', readNow)
+      const { answer, at, heard, stale } = await live.connection.readDuring(
+        'news',
+        readNow,
+        askedAt('/api/now'),
+      )
       view.value = heard.reduce((view, news) => place(view, news.gathering), answer)
       readAt = at
       refusal.value = undefined

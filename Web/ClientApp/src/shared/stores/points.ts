@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, reactive, ref } from 'vue'
-import { readPoints } from '@/shared/api/points'
+import { pointsKey, readPoints } from '@/shared/api/points'
 import type { PointEntry, PointsPush } from '@/shared/api/wire'
 import { useOwn } from './own'
 
@@ -15,12 +15,11 @@ export const usePoints = defineStore('points', () => {
   const counted = new Set<number>()
   let member = ''
 
-  const key = () => `hub.points.${member}`
   const placeOf = (gathering: string, seq?: number | null) => `${gathering}/${seq ?? ''}`
 
   function begin(next: string): void {
     member = next
-    const stored = Number(localStorage.getItem(key()))
+    const stored = Number(localStorage.getItem(pointsKey(member)))
     here.value = Number.isInteger(stored) && stored > 0 ? stored : null
     today.value = undefined
     earned.clear()
@@ -40,7 +39,7 @@ export const usePoints = defineStore('points', () => {
     count(push)
     if (seen.value !== null && push.seq <= seen.value) return
     here.value = push.seq
-    localStorage.setItem(key(), String(push.seq))
+    localStorage.setItem(pointsKey(member), String(push.seq))
     own.see(push.seq)
     today.value = push.today
   }

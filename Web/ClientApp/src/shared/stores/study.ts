@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia'
 import { computed, ref, shallowRef, watch } from 'vue'
-import { get } from '@/shared/api/http'
+import { askedAt, get } from '@/shared/api/http'
 import { tellRead } from '@/shared/api/own'
 import { refusalOf } from '@/shared/api/refusal'
 import type { StudyBrief, StudyWeek } from '@/shared/api/schema'
@@ -43,7 +43,11 @@ export const useStudy = defineStore('study', () => {
 
   async function load(): Promise<void> {
     try {
-      const { answer, at, heard, stale } = await live.connection.readDuring('study', () => get('/api/study'))
+      const { answer, at, heard, stale } = await live.connection.readDuring(
+        'study',
+        () => get('/api/study'),
+        askedAt('/api/study'),
+      )
       week.value = answer
       readAt = at
       refusal.value = keptAt.value = undefined
