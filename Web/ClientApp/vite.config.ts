@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
-import { build, type Plugin } from 'vite'
+import { build, runnerImport, type Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 /** What only officers and operators load: these chunks carry a prefix, by which the service worker leaves them out. */
@@ -12,17 +12,36 @@ const LATER = /\/src\/(activities|services)\//
 const prefixOf = (files: string[]) =>
   files.some((it) => OFFICERS.test(it)) ? 'officer-' : files.some((it) => LATER.test(it)) ? 'later-' : ''
 
+/** The start page runs `src/early.ts` as soon as it is there, instead of only loading it for the app. */
+const runEarly: Plugin = {
+  name: 'run-early',
+  transformIndexHtml: {
+    order: 'post',
+    handler(html, { bundle }) {
+      const early = Object.values(bundle ?? {}).find((it) => it.name === 'early')
+      // Last in the head, so that the style sheets it adds come after the app's own.
+      const attrs = { type: 'module', async: true, crossorigin: true, src: `/${early?.fileName}` }
+      return early ? [{ tag: 'script', attrs, injectTo: 'head' }] : html
+    },
+  },
+}
+
 /**
- * The live connection logs nothing (`LogLevel.None`) and speaks over WebSockets alone, so that SignalR's texts for the
- * console and its other transports need not be downloaded.
+ * The start page carries the words that a new device begins with. That saves a round trip and two requests, and Today
+ * can be read before the app is there.
  */
-const leanSignalR = {
-  name: 'lean-signalr',
-  transform(code: string, id: string) {
-    if (!id.includes('/@microsoft/signalr/')) return undefined
-    const transport = /(LongPolling|ServerSentEvents)Transport\.js$/.exec(id)?.[1]
-    if (transport) return { code: `export class ${transport}Transport {}`, map: null }
-    return { code: code.replace(/this\._logger\.log\(LogLevel\.\w+, .*\);(?=\r?$)/gm, 'void 0;'), map: null }
+const CARRIED = ['shared/i18n/first.zh.ts', 'member/study/words.zh.ts']
+const carryWords: Plugin = {
+  name: 'carry-words',
+  apply: 'build',
+  async transformIndexHtml() {
+    const words: Record<string, unknown> = {}
+    for (const path of CARRIED) {
+      const { module } = await runnerImport<{ default: unknown }>(`/src/${path}`)
+      words[path.split('/').slice(-2).join('/')] = module.default
+    }
+    const children = JSON.stringify(words).replaceAll('&', '&amp;').replaceAll('<', '&lt;')
+    return [{ tag: 'template', attrs: { id: 'words' }, children, injectTo: 'head' }]
   },
 }
 
@@ -75,27 +94,30 @@ const box: Plugin = {
 }
 
 export default defineConfig({
-  plugins: [vue(), leanSignalR, serviceWorker, box],
+  plugins: [vue(), runEarly, carryWords, serviceWorker, box],
   resolve: { alias },
   define,
   build: {
     outDir: '../wwwroot',
     emptyOutDir: true,
     manifest: true,
+    // A browser that cannot preload loads a little later.
+    modulePreload: { polyfill: false },
     // scripts/compress.mjs reports what matters.
     reportCompressedSize: false,
     // A font or picture inside a style sheet would need a wider policy than 'self'.
     assetsInlineLimit: 0,
     rolldownOptions: {
       output: {
-        // Few chunks for what every member needs: small ones cost a round trip each and compress badly.
+        // Few chunks for what every member needs, in the order of need: small ones cost a round trip each and compress
+        // badly. A group also takes what its files import, unless an earlier group has.
         codeSplitting: {
           groups: [
-            {
-              name: 'vendor',
-              test: /node_modules\/(?!echarts|zrender|tslib|qrcode-generator|idb-keyval|fft\.js|mp4-muxer|@simplewebauthn)/,
-            },
+            { name: 'early', test: /\/src\/early\.ts|vite\/preload-helper/ },
+            { name: 'shell', tags: ['$initial'] },
             { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
+            { name: 'room', test: /\/src\/member\/room\/Room\.vue/ },
+            { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
           ],
         },
         // Short hashes only: the start page and the worker list hundreds of files, and every member downloads both.

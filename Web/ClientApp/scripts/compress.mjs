@@ -1,23 +1,24 @@
 /**
  * Puts a compressed form beside each file of the built client (`.br` for browsers over TLS, `.gz` for others), which the
- * hub serves as it is. Then adds up what a member downloads on a first visit: the start page with everything it pulls in,
- * each of the member's screens, one language and the service worker. Fails above the limit.
+ * hub serves as it is. Then adds up what a member downloads on a first visit, and fails above a limit: once for what
+ * Today waits for, and once with each of the member's screens and the service worker.
  */
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 
-const LIMIT = 130 * 1024
+/** Over slow 3G, 5 KB are a tenth of a second, and Today has little more than that to spare (`./hub bench phone`). */
+const TODAY_KB = 78
+const MEMBER_KB = 116
 /** Smaller files do not gain. */
 const COMPRESS_FROM = 200
 const ROOT = fileURLToPath(new URL('../../wwwroot/', import.meta.url))
-const MEMBER = ['index.html', 'src/shared/i18n/first.zh.ts']
+/** By source, or by the name of a group in `vite.config.ts`. Today is part of the start page. */
 const SCREENS = [
-    'public/sign-in/SignIn',
-    'member/now/Now',
-    'member/room/Room',
-    'member/points/Points',
-    'member/me/Me',
+    'src/public/sign-in/SignIn.vue',
+    'room',
+    'src/member/points/Points.vue',
+    'src/member/me/Me.vue',
 ]
 
 const served = {}
@@ -36,26 +37,27 @@ const manifest = JSON.parse(readFileSync(`${ROOT}.vite/manifest.json`, 'utf8'))
 const files = new Set(['index.html'])
 
 function visit(key) {
-    const chunk = manifest[key]
+    const chunk = manifest[key] ?? Object.values(manifest).find((it) => it.name === key)
     if (!chunk) throw new Error(`${key} is not in the build's manifest`)
     if (files.has(chunk.file)) return
     files.add(chunk.file)
     for (const css of chunk.css ?? []) files.add(css)
     for (const next of chunk.imports ?? []) visit(next)
 }
-for (const key of [...MEMBER, ...SCREENS.map((it) => `src/${it}.vue`)]) visit(key)
 
-files.add('sw.js')
-
-let total = 0
-for (const file of files) {
-    const bytes = served[file]
-    total += bytes
-    console.log(`${(bytes / 1024).toFixed(1).padStart(7)} KB  ${file}`)
+function weigh(what, limit) {
+    const kb = [...files].reduce((sum, file) => sum + served[file], 0) / 1024
+    console.log(`${kb.toFixed(1).padStart(7)} KB  ${what}, limit ${limit} KB`)
+    if (kb > limit) process.exitCode = 1
 }
-console.log(`${(total / 1024).toFixed(1).padStart(7)} KB  member's path, limit ${LIMIT / 1024} KB`)
+
+visit('index.html')
+weigh('before Today', TODAY_KB)
+SCREENS.forEach(visit)
+files.add('sw.js')
+weigh("member's path", MEMBER_KB)
+for (const file of files) console.log(`${(served[file] / 1024).toFixed(1).padStart(7)} KB  ${file}`)
 if ([...files].some((file) => file.includes('officer-'))) {
     console.error("An officers' chunk is on the member's path.")
     process.exit(1)
 }
-if (total > LIMIT) process.exit(1)

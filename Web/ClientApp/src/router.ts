@@ -1,5 +1,6 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
 import { ownPath } from '@/public/sign-in/ownPath'
+import { readAhead } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import { useWords } from '@/shared/i18n'
 import { routesOf } from '@/shared/routes'
@@ -65,3 +66,6 @@ router.beforeEach(async (to) => {
   if (to.meta.officer && session.state === 'in' && !session.opens(to.meta.posts)) return { name: 'now' }
   return true
 })
+
+// What was read for Today and not used would be out of date on any other page.
+router.afterEach((to) => void (to.name === 'now' || readAhead.clear()))

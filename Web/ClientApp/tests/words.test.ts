@@ -33,6 +33,8 @@ describe('the words of a page', () => {
         ([, path, page]) => [path!, `${SRC}/${dirname(it)}/${page}`] as const,
       ),
     )
+    // The one page that is not loaded on demand.
+    .concat([['/', `${SRC}/member/now/Now.vue`]])
   const wordsOf = new Map(
     [...router.getRoutes(), ...activities, ...services, ...officer, ...admin.children!].map((it) => [
       it.path,

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onMounted, onUnmounted, ref, watch } from 'vue'
-import { getTogether, readAhead } from '@/shared/api/http'
+import { computed, defineAsyncComponent, onMounted, onUnmounted, watch } from 'vue'
 import type { Brief } from '@/shared/api/wire'
 import Icon from '@/shared/components/Icon.vue'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useWords } from '@/shared/i18n'
 import { useNow } from '@/shared/live/clock'
 import { useConsultations } from '@/shared/stores/consultations'
 import { useLive } from '@/shared/stores/live'
@@ -14,25 +12,22 @@ import { useNowStore } from '@/shared/stores/now'
 import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import { DuesCard } from '@/member/dues/lazy'
+import TodayStudy from '@/member/study/TodayStudy.vue'
 import Urgent from '@/member/study/Urgent.vue'
 import ConcernRow from './ConcernRow.vue'
+import { prepareToday } from './read'
 import RecentRow from './RecentRow.vue'
 import { useSaved } from './saved'
 import Sessions from './Sessions.vue'
 import { topicsFirst } from './topics'
 
 /** The seat to take, and below it what concerns the member today. */
-const CensusCard = defineAsyncComponent(() => import('@/member/census/CensusCard.vue'))
-const Notices = defineAsyncComponent(() => import('@/member/notices/Notices.vue'))
-const Underway = defineAsyncComponent(() => import('@/member/transfer/Underway.vue'))
-const TodayStudy = defineAsyncComponent(() =>
-  Promise.all([import('@/member/study/TodayStudy.vue'), useWords(['study'])]).then(([it]) => it),
-)
-const StudyNews = defineAsyncComponent(() =>
-  Promise.all([import('@/member/study/NewsList.vue'), useWords(['study'])]).then(([it]) => it),
-)
+const CensusCard = defineAsyncComponent(async () => (await import('./cards')).CensusCard)
+const Notices = defineAsyncComponent(async () => (await import('./cards')).Notices)
+const Underway = defineAsyncComponent(async () => (await import('./cards')).Underway)
+const StudyNews = defineAsyncComponent(async () => (await import('./cards')).StudyNews)
 const TodayChat = defineAsyncComponent({
-  loader: () => import('@/member/chat/TodayChat.vue'),
+  loader: async () => (await import('./cards')).TodayChat,
   loadingComponent: Loading,
   delay: 0,
 })
@@ -46,7 +41,6 @@ const study = useStudy()
 const lists = useConsultations()
 // An emergency stands above everything, so the page waits for the week rather than move when it arrives.
 const view = computed(() => (study.week || study.refusal ? now.view : undefined))
-const studyShown = ref(false)
 const answered = computed(() => lists.own?.consultations.filter((it) => it.head > it.read && !it.moved) ?? [])
 const lineOf = (it: Brief) =>
   [
@@ -78,15 +72,9 @@ useSaved('answers', () =>
 )
 onMounted(async () => {
   await connection.left
-  getTogether('/api/today', {
-    now: '/api/now',
-    study: '/api/study',
-    chats: '/api/chats',
-    censuses: '/api/censuses',
-  })
+  prepareToday()
   await Promise.all([now.load(), study.load()])
 })
-onUnmounted(() => readAhead.clear())
 watch(
   () => view.value?.live,
   (live) => live && now.look(live),
@@ -134,9 +122,9 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         />
       </Sessions>
       <DuesCard v-if="view" today />
-      <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" @vue:mounted="studyShown = true" />
+      <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" />
     </div>
-    <div v-if="view && studyShown" class="stack side">
+    <div v-if="view" class="stack side">
       <StudyNews :items="study.news" :bulletins="study.week?.bulletins" />
       <TodayChat />
       <ul class="list">

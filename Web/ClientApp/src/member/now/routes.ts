@@ -1,3 +1,7 @@
 import type { RouteRecordRaw } from 'vue-router'
+import Now from './Now.vue'
 
-export default [{ path: '/', name: 'now', component: () => import('./Now.vue') }] satisfies RouteRecordRaw[]
+// It comes with the app: most visits begin here.
+export default [
+  { path: '/', name: 'now', component: Now, meta: { words: ['study'] } },
+] satisfies RouteRecordRaw[]

@@ -1,5 +1,5 @@
-import { keyOf } from '.'
 import common from './common.en'
+import { keyOf } from './keyOf'
 
 const features = import.meta.glob<Record<string, unknown>>('/src/*/*/first.en.ts', {
   eager: true,

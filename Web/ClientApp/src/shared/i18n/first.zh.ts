@@ -1,5 +1,5 @@
-import { keyOf } from '.'
 import common from './common.zh'
+import { keyOf } from './keyOf'
 
 const features = import.meta.glob<Record<string, unknown>>('/src/*/*/first.zh.ts', {
   eager: true,

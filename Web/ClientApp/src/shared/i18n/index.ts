@@ -1,5 +1,8 @@
+import { carried } from './carried'
+import { keyOf } from './keyOf'
 import { i18n, type Locale, type Words } from './translate'
 
+export { keyOf }
 export { i18n, useI18n, type Locale } from './translate'
 type Files = Record<string, () => Promise<unknown>>
 
@@ -19,12 +22,12 @@ export function addWords(found: Files): void {
 }
 addWords(import.meta.glob('/src/{public,member}/*/words.*.ts', { import: 'default' }))
 
-/** `sign-in` is `signIn` in keys. */
-export const keyOf = (folder: string) => folder.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())
-
 export async function useLocale(locale: Locale): Promise<void> {
   if (!loaded.has(locale)) {
-    i18n.global.mergeLocaleMessage(locale, (await languages[locale]()).default)
+    i18n.global.mergeLocaleMessage(
+      locale,
+      carried[`i18n/first.${locale}.ts`] ?? (await languages[locale]()).default,
+    )
     loaded.add(locale)
   }
   await Promise.all([...wanted].map((folder) => loadWords(locale, folder)))
@@ -39,6 +42,7 @@ export async function useWords(folders: readonly string[]): Promise<void> {
 }
 
 async function loadWords(locale: Locale, folder: string): Promise<void> {
-  const words = (await files[`${folder}/words.${locale}.ts`]?.()) as Words | undefined
+  const file = `${folder}/words.${locale}.ts`
+  const words = carried[file] ?? ((await files[file]?.()) as Words | undefined)
   if (words) i18n.global.mergeLocaleMessage(locale, { [keyOf(folder)]: words })
 }

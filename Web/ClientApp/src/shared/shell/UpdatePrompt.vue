@@ -1,14 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { Workbox } from 'workbox-window'
+import type { Workbox } from 'workbox-window'
 
-const worker = import.meta.env.PROD && 'serviceWorker' in navigator ? new Workbox('/sw.js') : undefined
+let worker: Workbox | undefined
 const waiting = ref(false)
 
-worker?.addEventListener('waiting', () => (waiting.value = true))
-worker?.addEventListener('controlling', () => waiting.value && location.reload())
+async function register() {
+  const { Workbox } = await import('workbox-window')
+  worker = new Workbox('/sw.js')
+  worker.addEventListener('waiting', () => (waiting.value = true))
+  worker.addEventListener('controlling', () => waiting.value && location.reload())
+  await worker.register()
+}
 // Without a worker, the app only needs the network.
-worker?.register().catch(() => undefined)
+if (import.meta.env.PROD && 'serviceWorker' in navigator) register().catch(() => undefined)
 </script>
 
 <template>

@@ -1,0 +1,34 @@
+/**
+ * Runs while the app is still being downloaded, and asks for what the app would ask for next, one round trip after the
+ * other: who is signed in, what Today says, the live connection. Over a slow network all of that then arrives before the
+ * app does. It must not import Vue, or it would wait for it.
+ */
+import { glanceAt } from '@/member/now/glance'
+import { readToday } from '@/member/now/read'
+import { getAhead } from '@/shared/api/http'
+import { pointsKey } from '@/shared/api/points'
+import type { RefusedError } from '@/shared/api/refusal'
+import { openAhead } from '@/shared/live/signalr'
+
+const today = location.pathname === '/'
+const room = location.pathname.startsWith('/room/')
+
+async function connect(): Promise<unknown> {
+  const me = await getAhead('/api/me').catch((error: RefusedError) => error)
+  if (me instanceof Error) return me.status === 401 && import('@/public/sign-in/SignIn.vue')
+  if (me.mustChange || !(today || room)) return
+  openAhead()
+  if (!localStorage.getItem(pointsKey(me.member))) void getAhead('/api/me/own')
+  return room && import('@/member/room/Room.vue')
+}
+
+async function glance(): Promise<void> {
+  const view = await readToday()
+  const app = document.querySelector('#app:empty')
+  const loaded = performance.getEntriesByName(document.scripts[0]!.src).length
+  // The app takes its place.
+  if (app && !loaded && localStorage.getItem('hub.locale') !== 'en') app.append(glanceAt(view))
+}
+
+// The app asks for all of it again, and says so where something is missing.
+void Promise.allSettled([connect(), today && glance()])
