@@ -23,6 +23,12 @@ internal static class Chromium
     /// <param name="draws">False where nobody takes pictures or counts frames: drawing is a sixth of the browser's work.</param>
     public static Task<IBrowser> SharedAsync(bool draws = true) => (draws ? Drawing : Blank).Value;
 
+    /// <summary>A small phone with nothing on it.</summary>
+    public static BrowserNewContextOptions Phone(string url) => new()
+    {
+        BaseURL = url, ViewportSize = new ViewportSize { Width = 360, Height = 740 }, HasTouch = true, IsMobile = true, DeviceScaleFactor = 2, Locale = "zh-CN",
+    };
+
     private static async Task<IBrowser> LaunchAsync(params string[] more)
     {
         // Its driver reads from this process and ends the browser at the end of what it reads, whichever way that comes.

@@ -14,7 +14,8 @@ namespace Bench.Scroll;
 /// <param name="LongestMs">The longest wait for a frame.</param>
 /// <param name="MainMs">Processor time that the page's main thread took for each frame, in milliseconds.</param>
 /// <param name="Passed">How many messages the flings led past.</param>
-internal sealed record ScrollFigures(int Due, double Shown, int Blank, int Frames, double OnTime, double MedianMs, double P95Ms, double LongestMs, double MainMs, double ScriptMs, double LayoutMs, int Passed);
+/// <param name="Loaded">How many entries of the log the page had been scrolled through before, and held.</param>
+internal sealed record ScrollFigures(int Due, double Shown, int Blank, int Frames, double OnTime, double MedianMs, double P95Ms, double LongestMs, double MainMs, double ScriptMs, double LayoutMs, int Passed, int Loaded);
 
 /// <summary><c>scroll</c>: flings through a large room's log on a slow phone while people write.</summary>
 internal static class ScrollCommand
@@ -27,7 +28,7 @@ internal static class ScrollCommand
     public static Command Create()
     {
         var members = Shared.Number("--members", 2_000, "members who are called");
-        var messages = Shared.Number("--messages", 3_000, "messages in the log");
+        var messages = Shared.Number("--messages", 10_000, "messages in the log");
         var slower = Shared.Number("--slower", 4, "how many times slower than this machine the phone is");
         var flings = Shared.Number("--flings", 12, "flings up, and a third as many down again");
         var (json, hub) = (Shared.Json(), Shared.Hub());
@@ -54,9 +55,8 @@ internal static class ScrollCommand
         }
 
         var browser = await Chromium.SharedAsync();
-        await using var context = await browser.NewContextAsync(new BrowserNewContextOptions
+        await using var context = await browser.NewContextAsync(new BrowserNewContextOptions(Chromium.Phone(hub.Url))
         {
-            BaseURL = hub.Url, ViewportSize = new ViewportSize { Width = 360, Height = 740 }, HasTouch = true, IsMobile = true, DeviceScaleFactor = 2, Locale = "zh-CN",
             // It keeps the app for later once a device, and takes the processor meanwhile.
             ServiceWorkers = ServiceWorkerPolicy.Block,
         });
@@ -64,20 +64,22 @@ internal static class ScrollCommand
         var page = await context.NewPageAsync();
         await page.GotoAsync($"/room/{room}");
         await page.GetByTestId("room-message").Last.WaitForAsync();
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var talking = TalkAsync(messages, over.Token);
+        var loaded = await page.EvaluateAsync<int>(ReadBack);
         var phone = await context.NewCDPSessionAsync(page);
         await phone.SendAsync("Emulation.setCPUThrottlingRate", new() { ["rate"] = slower });
         // Processor time, so that what else runs here does not count.
         await phone.SendAsync("Performance.enable", new() { ["timeDomain"] = "threadTicks" });
 
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var talking = TalkAsync(messages, over.Token);
-        // The first one loads what the others scroll through, and the browser compiles.
+        // The browser compiles.
         await FlingAsync(2, up: true);
         await page.EvaluateAsync(Watch);
         var frames = await FrameLog.StartAsync(phone);
         var before = await SpentAsync();
+        var from = await page.EvaluateAsync<int>(Passed);
         await FlingAsync(flings, up: true);
-        var passed = await page.EvaluateAsync<int>(Passed);
+        var passed = from - await page.EvaluateAsync<int>(Passed);
         await FlingAsync(flings / 3, up: false);
         var after = await SpentAsync();
         await frames.EndAsync();
@@ -90,7 +92,7 @@ internal static class ScrollCommand
         var figures = new ScrollFigures(
             frames.Due, Math.Round(100d * (frames.Due - frames.Dropped - frames.Blank) / frames.Due, 1), frames.Blank, waits.Length, Math.Round(100d * waits.Count(static wait => wait < 25) / waits.Length, 1),
             Math.Round(sorted[sorted.Length / 2], 1), Math.Round(sorted[(int)(sorted.Length * 0.95)], 1),
-            Math.Round(sorted[^1], 1), Each(0), Each(1), Each(2), messages - passed);
+            Math.Round(sorted[^1], 1), Each(0), Each(1), Each(2), passed, loaded);
         Report.Show($"a phone {slower} times slower than this machine, {messages} messages, {PostsASecond} more a second", [("phone", figures)], "Chromium without a graphics card, on the same machine as the hub");
         await Report.WriteAsync(figures, json, cancellation);
         foreach (var writer in writers)
@@ -138,6 +140,27 @@ internal static class ScrollCommand
             return [metrics["TaskDuration"], metrics["ScriptDuration"], metrics["LayoutDuration"] + metrics["RecalcStyleDuration"]];
         }
     }
+
+    /// <summary>Scrolls back to the first message and jumps to the end again; answers how far apart they are.</summary>
+    private const string ReadBack = """
+        async () => {
+          const log = document.querySelector('[data-testid=room-log]')
+          const seqs = () => [...log.querySelectorAll('[data-seq]')].map(it => Number(it.dataset.seq))
+          const last = seqs().at(-1)
+          // The log draws three more rows a frame, which would take minutes.
+          const frame = window.requestAnimationFrame
+          window.requestAnimationFrame = then => scheduler.postTask(then, { priority: 'background' })
+          while (seqs()[0] > 2) {
+            log.scrollTop = -log.scrollHeight
+            log.dispatchEvent(new Event('scroll'))
+            await new Promise(requestAnimationFrame)
+          }
+          window.requestAnimationFrame = frame
+          const first = seqs()[0]
+          document.querySelector('[data-testid=room-latest]')?.click()
+          return last - first + 1
+        }
+        """;
 
     /// <summary>The first row that is seen.</summary>
     private const string Passed = """
