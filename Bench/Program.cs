@@ -12,6 +12,7 @@ using Bench.Journal;
 using Bench.Months;
 using Bench.Noon;
 using Bench.Opening;
+using Bench.Phones;
 using Bench.Pictures;
 using Bench.Posts;
 using Bench.Province;
@@ -29,7 +30,7 @@ using Spectre.Console;
 AnsiConsole.Console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 return await new RootCommand("bench: load for the hub")
 {
-    BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(),
+    BallotsCommand.Create(), DeskCommand.Create(), DuesCommand.Create(), EmergencyCommand.Create(), PhoneCommand.Create(),
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),

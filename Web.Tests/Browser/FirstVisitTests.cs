@@ -1,0 +1,52 @@
+using System.Collections.Concurrent;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Web.Tests.Browser;
+
+/// <summary>
+/// What a first visit waits for. Instead of slowing the network, the test holds requests back: what appears meanwhile
+/// does not need them. The client's build limits the bytes, and <c>./hub bench phone</c> takes the times.
+/// </summary>
+[Trait("Category", "Browser")]
+[Collection(ScreensHub.Name)]
+public sealed class FirstVisitTests(DemoHub hub)
+{
+    /// <summary>The app, the script that runs ahead of it, the bundler's helper and the style sheet.</summary>
+    private const int Files = 4;
+
+    [Fact]
+    public async Task Today_is_readable_before_the_app_has_come_and_then_needs_no_further_round_trip()
+    {
+        await using var phone = await DemoHub.VisitAsync(hub.Origin, "first", phone: true, english: false);
+        await phone.ReturnAsync(hub.SignIns[1]);
+        var start = await (await phone.Context.APIRequest.GetAsync("/")).TextAsync();
+        var reading = (await (await phone.Context.APIRequest.GetAsync("/api/study")).JsonAsync())!.Value.GetProperty("pick").GetProperty("title").GetString()!;
+        var app = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var connected = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answered = new ConcurrentBag<string>();
+        phone.Page.WebSocket += (_, socket) => socket.FrameReceived += (_, _) => connected.TrySetResult();
+        await phone.Page.RouteAsync("**/{assets,api}/**", async route =>
+        {
+            var path = new Uri(route.Request.Url).AbsolutePath;
+            if (path.StartsWith("/assets/index-", StringComparison.Ordinal))
+            {
+                app.SetResult(route);
+            }
+            else if (start.Contains(path, StringComparison.Ordinal) || (path is "/api/me" or "/api/today" && !answered.Contains(path)))
+            {
+                answered.Add(path);
+                await route.ContinueAsync();
+            }
+        });
+
+        await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
+        await Expect(phone.At("now-glance")).ToContainTextAsync(reading);
+        await connected.Task.WaitAsync(TimeSpan.FromSeconds(30));
+
+        await (await app.Task).ContinueAsync();
+        await Expect(phone.At("study-feature")).ToContainTextAsync(reading);
+        await Expect(phone.At("now-glance")).ToHaveCountAsync(0);
+        Assert.InRange(answered.Count(static path => path.StartsWith("/assets/", StringComparison.Ordinal)) + 1, 1, Files);
+    }
+}
