@@ -73,6 +73,8 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     [InlineData("贾正经书记")]
     [InlineData(" 賈 正經 ")]
     [InlineData("王五、贾正经")]
+    [InlineData("党委书记贾正经")]
+    [InlineData("贾正经和王五")]
     public async Task A_name_bars_however_it_is_typed(string typed)
     {
         await PostAsync(_accused, _organs, Role.Finance);
@@ -88,12 +90,32 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     [InlineData("贾某")]
     [InlineData("正经书记")]
     [InlineData("书记")]
+    [InlineData("人事党支部书记")]
     public async Task A_surname_with_a_title_bars_as_the_name_does(string typed)
     {
         await PostAsync(_accused, _organs, Role.Finance);
         await FileAsync(names: [typed]);
         await SeesNothingAsync(_organsReader);
         Assert.Single((await ListAsync(_groupReader)).Own);
+    }
+
+    [Fact]
+    public async Task A_reader_who_is_named_behind_a_title_reads_nothing()
+    {
+        var colleague = await ReaderAsync("严三", _finance, _organs);
+        await FileAsync(names: ["纪检委员严三"]);
+
+        await SeesNothingAsync(colleague, _organsReader);
+        Assert.Single((await ListAsync(_groupReader)).Own);
+    }
+
+    [Fact]
+    public async Task SQLites_log_does_not_keep_a_waiting_report_between_what_came_before_and_after_it()
+    {
+        Assert.Null(await SendAsync(Code(), _personnel.Id, ["贾正经"]));
+        await Get<DisclosureRounds>().Tick();
+
+        Assert.Equal(0, new FileInfo(Path.Combine(fixture.Options.Data, "hub.db-wal")) is { Exists: true } log ? log.Length : 0);
     }
 
     [Fact]

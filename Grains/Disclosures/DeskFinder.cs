@@ -125,7 +125,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
             var (name, home, isAtRoot) = (here[0].Name, here[0].HomePath, here.All(static it => it.IsAtRoot));
             // A bar at the root leaves nobody to read. So a name that fits many spares it, where it fits somebody nearer to the unit.
             if (barred.Names(name, all.Where(it => nodes.Contains(it.Node)).Select(static it => it.Role))
-                || all.Any(it => it.IsHeld && barred.Units.Contains(it.Node) && barred.NamesPost(it.Role))
+                || here.Any(it => barred.NamesPost(it.Role, it.Node, it.NodeName))
                 || (barred.MayName(name, all.Select(static it => it.Role)) && !(isAtRoot && !Ids(home).Intersect(barred.Units).Any() && await IsNearer(barred, all.Key, name))))
             {
                 Array.ForEach(here, it => barred.Add(it.Path));
@@ -143,7 +143,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
 
     /// <summary>Every post that these members hold or have held.</summary>
     private async Task<ILookup<string, PostRow>> Posts(IEnumerable<string> members) => (await database.Query<PostRow>($"""
-        select o.member, m.name, h.path as home_path, o.node, n.path, o.role, case when {Runs(clock.Now())} then 1 else 0 end as is_held
+        select o.member, m.name, h.path as home_path, o.node, n.name as node_name, n.path, o.role, case when {Runs(clock.Now())} then 1 else 0 end as is_held
         from office o join member m on m.id = o.member join node h on h.id = m.node join node n on n.id = o.node where o.member in {members.ToArray()}
         """)).ToLookup(static it => it.Member);
 
@@ -172,7 +172,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     private sealed record UnitRow(string Path, string? Line, string? Successor);
 
     [method: ExplicitConstructor]
-    private sealed record PostRow(string Member, string Name, string HomePath, string Node, string Path, Role Role, bool IsHeld)
+    private sealed record PostRow(string Member, string Name, string HomePath, string Node, string NodeName, string Path, Role Role, bool IsHeld)
     {
         public bool IsAtRoot => Ids(Path).Length == 1;
     }

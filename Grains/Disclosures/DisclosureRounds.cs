@@ -63,6 +63,10 @@ public sealed class DisclosureRounds(HubDatabase database, DisclosureStore store
             await store.Shuffle(transaction, all: false);
             return await transaction.Execute($"delete from disclosure_session where until <= {clock.Now()}");
         });
+        if (await database.First<long>($"select count(*) from disclosure where waiting = 1") > 0)
+        {
+            await store.EmptyLog();
+        }
     }
 
     /// <summary>After each round every reader's open pages look again, whether or not anything came: calls of grains are counted.</summary>

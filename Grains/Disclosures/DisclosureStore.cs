@@ -121,7 +121,7 @@ public sealed class DisclosureStore(HubDatabase database) : IFeature, IDisposabl
             """);
     }
 
-    /// <summary>SQLite's log holds commits in their order, and deleted keys. Where a long reading is in the way, the next hour empties it.</summary>
+    /// <summary>SQLite's log holds commits in their order, and deleted keys. Where a long reading is in the way, the next turn empties it.</summary>
     internal async Task EmptyLog()
     {
         if (IsSqlite)

@@ -15,6 +15,7 @@ public sealed partial record Appellation(string Text, Role[] Posts)
     [
         new("书记", Secretaries), new("支书", Secretaries), new("副书记", [Role.Deputy]), new("委员", Rights.CommitteeRoles), new("组织委员", [Role.Organisation]),
         new("宣传委员", [Role.Publicity]), new("纪检", [Role.Discipline]), new("纪检委员", [Role.Discipline]), new("纪委书记", [Role.Discipline]),
+        new("纪委", [Role.Discipline]),
         .. "主任 副主任 经理 总 副总 董事长 部长 处长 科长 局长 厂长 校长 院长 组长 主席 会计 指导员 老师 师傅 同志 某".Split(' ').Select(static it => new Appellation(it, [])),
     ];
 
@@ -39,6 +40,14 @@ public sealed partial record Appellation(string Text, Role[] Posts)
     public static string[] Fitting(string name, IEnumerable<Role> posts) =>
         [.. Of(name).Where(it => it.Posts is [] || it.Posts.Intersect(posts).Any()).Select(static it => it.Text)];
 
+    /// <summary>Whether what was typed for a name is this post: 人事处书记 at the node of that name, or 支部书记 alone at the unit in question.</summary>
+    public static bool IsPost(string folded, Role post, string nodeName, bool inQuestion) => Titles
+        .Where(it => it.Posts.Contains(post) && folded.EndsWith(it.Text, StringComparison.Ordinal)).Select(it => Body().Replace(folded[..^it.Text.Length], ""))
+        .Any(unit => unit is "" ? inQuestion : unit.Length > 1 && Body().Replace(Folded.Of(nodeName), "").Contains(unit, StringComparison.Ordinal));
+
+    /// <summary>The folded parts of a field into which people may have typed several names.</summary>
+    public static IEnumerable<string> Apart(string typed) => Between().Split(typed).Append(typed).Select(Folded.Of);
+
     public static bool AnyIn(string folded, string[] appellations) => Array.Exists(appellations, it => folded.Contains(it, StringComparison.Ordinal));
 
     /// <summary>Folds a text, without the titles by which it greets or thanks somebody: 「赵书记您好」 is written to her, not about her.</summary>
@@ -46,4 +55,10 @@ public sealed partial record Appellation(string Text, Role[] Posts)
 
     [GeneratedRegex("(书记|委员|主任|老师|同志)(?=[您你]好(?!意思))|(?<=(谢谢|感谢|请问|尊敬的).)(书记|委员|主任|老师|同志)")]
     private static partial Regex Greeting();
+
+    [GeneratedRegex("党?总支部?|党?支部|党工?委|^本|^我们|的$")]
+    private static partial Regex Body();
+
+    [GeneratedRegex(@"[\s、,，;；/()（）]+")]
+    private static partial Regex Between();
 }
