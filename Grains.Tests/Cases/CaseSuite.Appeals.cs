@@ -52,8 +52,9 @@ public abstract partial class CaseSuite
         await AnswerAsync(_topDeputy, atRoot, "upheld");
 
         Assert.Equal(0, await hub.Database.First<long>($"select count(*) from audit where place = {_branch.Id} and (action like 'case.%' or actor = {_member.Member})"));
-        // The root's secretary reads every audit, and is the decider of the second.
-        Assert.Equal([below], (await AuditAsync(_top, _root)).Select(static it => it.Detail.Split(' ')[0]).Distinct());
+        Assert.Contains(await AuditAsync(_inspector, _committee), it => it.Detail.StartsWith(below, StringComparison.Ordinal));
+        // The first has not come up to the root's secretary, who is the decider of the second.
+        Assert.Empty(await AuditAsync(_top, _root));
         Assert.Contains(await AuditAsync(_topDeputy, _root), it => it.Detail.StartsWith(atRoot, StringComparison.Ordinal));
     }
 

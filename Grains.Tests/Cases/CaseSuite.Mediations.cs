@@ -36,6 +36,28 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task What_a_side_says_alone_is_read_by_the_mediator_and_by_nobody_else_at_the_desk()
+    {
+        var id = IdOf(await Mediations.Raise(_member, new RaiseMediation(NewId, _branch.Id, "噪音", "夜里太吵", MediationKind.First, null, "隔壁同事", null)));
+        Assert.Empty(await TextsAsync(_deputy));
+
+        await TakeAsync(_secretary, id, CaseStep.Accept);
+        await TakeAsync(_member, id, CaseStep.Write, "底线是十点", MediationKind.First);
+
+        Assert.Equal(["夜里太吵", "底线是十点"], await TextsAsync(_secretary));
+        Assert.Empty(await TextsAsync(_deputy));
+
+        async Task<string[]> TextsAsync(Actor by) => [.. (await ViewAsync(id, by)).Entries.Select(static it => it.Text).Where(static it => it != "")];
+    }
+
+    [Fact]
+    public async Task A_side_that_is_named_by_its_post_alone_does_not_mediate()
+    {
+        var id = IdOf(await Mediations.Raise(_member, new RaiseMediation(NewId, _branch.Id, "排班", "总排我夜班", MediationKind.First, null, $"{_branch.Name}书记", null)));
+        Assert.False(await SeesAsync(_secretary, id));
+    }
+
+    [Fact]
     public async Task A_liaison_is_an_officer_a_group_leader_or_an_instructor_and_a_side_named_by_title_does_not_mediate()
     {
         var raise = new RaiseMediation(NewId, _committee.Id, "漏水", "楼上漏水", null, "陈先生", "赵书记", null);

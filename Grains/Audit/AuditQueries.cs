@@ -24,7 +24,7 @@ public sealed record AuditName(string Id, string Name);
 /// <summary>
 /// Reads the audit for officers above and for those whom it concerns. What members ask their branch in confidence
 /// (<c>consultation.*</c>) and whom they hide from (<c>privacy.*</c>) is not for offices above: it is left out. So are
-/// the lines of a case that involves the reader, and of a dispute that was taken up against them. Throws where the database is away.
+/// the lines of a case that involves the reader or has not come up to them, and of a dispute that was taken up against them. Throws where the database is away.
 /// </summary>
 public sealed class AuditQueries(HubDatabase database) : IFeature
 {
@@ -119,12 +119,19 @@ public sealed class AuditQueries(HubDatabase database) : IFeature
     private static Sql Alike(Actor reader, string path, string action, long at) =>
         $"from audit a join node p on p.id = a.place where a.action = {action} and a.at = {at} and {ReadBy(reader, path)}";
 
+    private static Sql IsAtPostOf(Actor reader)
+    {
+        var posts = Array.ConvertAll(reader.Offices, static it => it.Node);
+        Sql isAtPost = $"(a.place in {posts} or c.node in {posts} or coalesce(c.above, '') in {posts})";
+        return isAtPost;
+    }
+
     private static Sql ReadBy(Actor reader, string path) => $"""
         p.path >= {path} and p.path < {Paths.End(path)}
             and not (a.action >= 'consultation.' and a.action < 'consultation/')
             and not (a.action >= 'privacy.' and a.action < 'privacy/')
             and not (a.action >= 'case.' and a.action < 'case/' and exists (
-                select 1 from case_file c where c.id = {CaseOfLine} and {CaseDesk.Involves(reader)}))
+                select 1 from case_file c where c.id = {CaseOfLine} and ({CaseDesk.Involves(reader)} or not {IsAtPostOf(reader)})))
             and not (a.action >= 'correction.' and a.action < 'correction/' and a.subject = a.place and exists (
                 select 1 from correction c where c.id = substr(a.detail, 1, 34) and replace(c.barred, {reader.Member}, '') <> c.barred))
         """;

@@ -60,7 +60,8 @@ public sealed partial class CaseFile
     public CaseParty? Party(string side) => _parties.Find(it => it.Side == side);
 
     /// <summary>Whether the caller reads the entry.</summary>
-    public bool Reads(CaseEntry entry) => Me is { } me ? IsFor(me, entry) : IsVisible;
+    public bool Reads(CaseEntry entry) => Me is { } me ? IsFor(me, entry)
+        : IsVisible && (!Terms.Confides || entry.Readers == Readers.All || By.Actor is null || Handler?.Member == By.Actor.Member);
 
     /// <summary>Adds a party, or replaces the one of its side.</summary>
     public void Join(CaseParty party)

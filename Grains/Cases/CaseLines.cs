@@ -1,6 +1,7 @@
 using Dapper;
 using Grains.Offices;
 using Grains.Rules;
+using Grains.Text;
 using Storage;
 
 namespace Grains.Cases;
@@ -32,6 +33,10 @@ internal sealed class CaseLines(Dictionary<string, (string Id, string Name, stri
     /// <summary>What a text may call the officer. Posts that have ended count, or giving one up would open the case to its holder.</summary>
     public string[] Called(CaseOfficer officer) =>
         _called.TryGetValue(officer.Member, out var known) ? known : _called[officer.Member] = Appellation.Fitting(officer.Name, everHeld[officer.Member]);
+
+    /// <summary>The folded names of those at and above the node whose post was typed instead of a name.</summary>
+    public IEnumerable<string> NamedByPost(string typed, string node) => From(node).SelectMany(At)
+        .Where(it => Appellation.Apart(typed).Any(part => Appellation.IsPost(part, it.Role, NameOf(it.Node), it.Node == node))).Select(static it => Folded.Of(it.Name));
 
     /// <summary>The node and those above it, up to the root.</summary>
     public string[] From(string node) => nodes.TryGetValue(node, out var found) ? KeeperLine.Of(found.Path) : [];

@@ -59,12 +59,13 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     internal async Task<CaseFile?> Draft(CaseCaller by, NewCase filing, DateTimeOffset now, CancellationToken cancellation)
     {
         var filer = filing.Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == by.Actor?.Member)?.Member ?? "";
-        var naming = $"{Folded.Of(filing.Subject)} {Appellation.Naming(filing.Text)} {Folded.Of(filing.Names)}";
+        var lines = await CaseLines.Read(database, [filing.Node], now, cancellation);
+        var naming = string.Join(' ', [Folded.Of(filing.Subject), Appellation.Naming(filing.Text), Folded.Of(filing.Names), .. lines.NamedByPost(filing.Names, filing.Node)]);
         var row = new CaseRow(
             Ids.New(CaseRow.Prefix), filing.Kind, filing.Subject, filer, naming, filing.Node, Above: null, Officer: null, TakenAt: null,
             CaseState.Filed, Ending: null, now, filing.Limit.Count, filing.Limit.Unit, AcceptBy: null, DueAt: now, LateAt: null, AskedAt: null, PausedDays: 0, AnsweredAt: null,
             ClosesAt: null, ClosedAt: null, Reopened: false, Raised: false, Version: 0);
-        var file = new CaseFile(new StoredCase(row, [], [], []), await CaseLines.Read(database, [filing.Node], now, cancellation), this[filing.Kind].Terms, days, by, now);
+        var file = new CaseFile(new StoredCase(row, [], [], []), lines, this[filing.Kind].Terms, days, by, now);
         Array.ForEach(filing.Parties, file.Join);
         if (!file.Seat(filing.Officer))
         {

@@ -56,6 +56,9 @@ public sealed record CaseTerms(Role[] Roles)
     /// <summary>An officer whom the filer names later loses the case, like one named at filing. Elsewhere a name is mostly a greeting.</summary>
     public bool BarsLater { get; init; }
 
+    /// <summary>What is not for all is read only by the officer who has the case. A colleague may be a side that nobody has named.</summary>
+    public bool Confides { get; init; }
+
     /// <summary>At its deadline it closes as <see cref="CaseEnding.Lapsed"/>, and does not go to the level above.</summary>
     public bool Lapses { get; init; }
 }

@@ -18,6 +18,7 @@ public sealed class MediationKind : IFeature, ICaseKind
         Without = [CaseStep.Ask, CaseStep.Answer, CaseStep.Withdraw, CaseStep.Solved, CaseStep.Unsolved, CaseStep.Raise],
         Lapses = true,
         BarsLater = true,
+        Confides = true,
     };
 
     public Task<Changes> After(CaseStep taken, CaseFile file) => Task.FromResult(Finish(file) ?? new Changes());
