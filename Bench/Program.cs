@@ -19,6 +19,7 @@ using Bench.Province;
 using Bench.Reconnect;
 using Bench.Scroll;
 using Bench.Search;
+using Bench.Sizing;
 using Bench.Slots;
 using Bench.Soak;
 using Bench.Study;
@@ -34,5 +35,5 @@ return await new RootCommand("bench: load for the hub")
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
-    AudienceProcess.Create(),
+    SizingCommand.Create(), AudienceProcess.Create(),
 }.Parse(args).InvokeAsync();
