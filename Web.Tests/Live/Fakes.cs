@@ -169,7 +169,8 @@ public sealed class FakeGrains(FakeGathering gathering) : ILiveGrains
 {
     public IRoomGrain Room(string id) => gathering;
     public IReflectionsGrain Reflections(string item) => throw new NotSupportedException();
-    public IMemberGrain Member(string id) => throw new NotSupportedException();
+    public IMemberGrain? Everybody { get; init; }
+    public IMemberGrain Member(string id) => Everybody ?? throw new NotSupportedException();
     public IBranchGrain Branch(string node) => throw new NotSupportedException();
     public IGatewayDirectoryGrain Directory => throw new NotSupportedException();
     public IOperationsGrain Operations => throw new NotSupportedException();

@@ -6,8 +6,12 @@ using Web.Live.Connections;
 namespace Web.Live.Node;
 
 /// <summary>Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.</summary>
-public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger)
+public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger) : IDisposable
 {
+    /// <summary>The others wait here. In the silo, thousands of them would take the database from those who enter a room.</summary>
+    public const int AtOnce = 16;
+
+    private readonly SemaphoreSlim _places = new(AtOnce);
     private readonly ConcurrentDictionary<string, DateOnly> _seen = new(StringComparer.Ordinal);
 
     public void Changed(LiveConnection connection, bool here)
@@ -20,8 +24,11 @@ public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, Tim
         }
     }
 
+    public void Dispose() => _places.Dispose();
+
     private async Task Tell(string member)
     {
+        await _places.WaitAsync();
         try
         {
             await grains.Member(member).Visit();
@@ -31,6 +38,8 @@ public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, Tim
             _seen.TryRemove(member, out _);
             LogVisit(fault.GetType().Name);
         }
+
+        _places.Release();
     }
 
     [LoggerMessage(EventId = 2601, Level = LogLevel.Warning, Message = "A visit was not counted: {Fault}")]

@@ -1,0 +1,46 @@
+using System.Threading.Channels;
+using Grains.Members;
+using Grains.Points;
+using Grains.Time;
+using Microsoft.Extensions.Logging.Abstractions;
+using Web.Live.Node;
+
+namespace Web.Tests.Live;
+
+public sealed class VisitsTests
+{
+    [Fact]
+    public async Task A_crowd_that_arrives_at_once_reaches_the_silo_a_few_at_a_time_and_a_fault_holds_nobody_up()
+    {
+        var (silo, time) = (new Waiting(), new FakeClock());
+        using var visits = new Visits(new FakeGrains(null!) { Everybody = silo }, new HubCalendar(), time, NullLogger<Visits>.Instance);
+        for (var nth = 0; nth < 100; nth++)
+        {
+            visits.Changed(Someone.Connection(new FakeOutlet($"{nth}"), time), here: true);
+        }
+
+        Assert.Equal(Visits.AtOnce, silo.Calls.Reader.Count);
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        for (var nth = 0; nth < 100; nth++)
+        {
+            var call = await silo.Calls.Reader.ReadAsync(patience.Token);
+            Assert.True(nth % 2 == 0 ? call.TrySetResult() : call.TrySetException(new TimeoutException()));
+        }
+    }
+
+    private sealed class Waiting : IMemberGrain
+    {
+        public Channel<TaskCompletionSource> Calls { get; } = Channel.CreateUnbounded<TaskCompletionSource>();
+
+        public Task Visit()
+        {
+            var call = new TaskCompletionSource();
+            Calls.Writer.TryWrite(call);
+            return call.Task;
+        }
+
+        public Task<PointsPush[]> Award(Award[] awards) => throw new NotSupportedException();
+
+        public Task<PointsPush[]> Replay(long seq) => throw new NotSupportedException();
+    }
+}
