@@ -10,11 +10,14 @@ internal sealed class Uplink : IDisposable
     private const int PortAtConnect = 24;
 
     private readonly IPAddress _address;
+    private readonly bool _counts;
     private long _received, _sent;
 
     /// <param name="nth">Each has an address, and so some 28,000 ports, of its own.</param>
-    public Uplink(int nth = 0)
+    /// <param name="counts">Counting costs an allocation for every read.</param>
+    public Uplink(int nth = 0, bool counts = true)
     {
+        _counts = counts;
         _address = new IPAddress([127, 0, (byte)((nth + 1) >> 8), (byte)(nth + 1)]);
         WebSockets = new HttpMessageInvoker(new SocketsHttpHandler { UseCookies = false, ConnectCallback = ConnectAsync });
     }
@@ -31,7 +34,7 @@ internal sealed class Uplink : IDisposable
             socket.SetRawSocketOption((int)SocketOptionLevel.IP, PortAtConnect, BitConverter.GetBytes(1));
             socket.Bind(new IPEndPoint(_address, 0));
             await socket.ConnectAsync(IPAddress.Loopback, context.DnsEndPoint.Port, cancellation);
-            return new Counting(socket, this);
+            return _counts ? new Counting(socket, this) : new NetworkStream(socket, ownsSocket: true);
         }
         catch
         {

@@ -19,8 +19,11 @@ internal sealed class Audience(Ticket[] tickets, Uplink uplink) : IDisposable
     /// <summary>As many write in a room of any size, so that the same share of posts earns points.</summary>
     public const int Writers = 100;
 
+    private const int Attempts = 5;
     private const string Text = "同志们好，今天我们学习文件精神，谈谈各自的体会。";
-    private static readonly ParallelOptions AtOnce = new() { MaxDegreeOfParallelism = 48 };
+    private static readonly ParallelOptions Connecting = new() { MaxDegreeOfParallelism = 96 };
+    /// <summary>Everybody inside is told each second how many have come, so a slow trickle would cost more than a rush.</summary>
+    private static readonly ParallelOptions Entering = new() { MaxDegreeOfParallelism = 500 };
     private static readonly TimeSpan DrainMost = TimeSpan.FromSeconds(30);
     private static readonly Tally Unmeasured = new();
 
@@ -28,12 +31,29 @@ internal sealed class Audience(Ticket[] tickets, Uplink uplink) : IDisposable
     private string _gathering = "";
     private int _posts;
 
-    public Task ConnectAsync() => Parallel.ForAsync(0, tickets.Length, AtOnce, async (nth, stop) => await _members[nth].ConnectAsync(tickets[nth].Url, tickets[nth].Token, stop));
+    public Task ConnectAsync() => Parallel.ForAsync(0, tickets.Length, Connecting, async (nth, stop) => await _members[nth].ConnectAsync(tickets[nth].Url, tickets[nth].Token, stop));
 
-    public Task JoinAsync(string gathering)
+    /// <summary>Who is refused asks again, as a page does when the hub is busy. Returns how often that happened.</summary>
+    public async Task<int> JoinAsync(string gathering)
     {
-        _gathering = gathering;
-        return Parallel.ForEachAsync(_members, AtOnce, async (member, _) => await member.JoinAsync(gathering));
+        (_gathering, var refused) = (gathering, 0);
+        await Parallel.ForEachAsync(_members, Entering, async (member, stop) =>
+        {
+            for (var attempt = 1; ; attempt++)
+            {
+                try
+                {
+                    await member.JoinAsync(gathering);
+                    return;
+                }
+                catch (InvalidOperationException) when (attempt < Attempts)
+                {
+                    Interlocked.Increment(ref refused);
+                    await Task.Delay(TimeSpan.FromSeconds(attempt), stop);
+                }
+            }
+        });
+        return refused;
     }
 
     /// <summary>Counts what is posted from now on. All processes of a machine read the same clock.</summary>

@@ -10,8 +10,20 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
 {
     private const string Name = "audience";
 
-    private readonly Process _process = Process.Start(
-        new ProcessStartInfo("dotnet", [Assembly.GetExecutingAssembly().Location, Name, $"{nth}"]) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
+    private readonly Process _process = Process.Start(new ProcessStartInfo("dotnet", [Assembly.GetExecutingAssembly().Location, Name, $"{nth}"])
+    {
+        RedirectStandardInput = true,
+        RedirectStandardOutput = true,
+        // The load shares its cores with what it measures: no spinning, no second thread for a frame, and few collections.
+        Environment =
+        {
+            ["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0",
+            ["DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS"] = "1",
+            ["DOTNET_SYSTEM_NET_SOCKETS_THREAD_COUNT"] = "1",
+            ["DOTNET_TieredPGO"] = "0",
+            ["DOTNET_GCgen0size"] = "8000000",
+        },
+    })!;
 
     /// <summary>The other side: takes an order a line and answers it with a line, until its input ends.</summary>
     public static Command Create()
@@ -27,7 +39,7 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
 
     public Task ConnectAsync(Ticket[] tickets) => AskAsync<bool>(tickets);
 
-    public Task JoinAsync(string gathering) => AskAsync<bool>(new Order(Gathering: gathering));
+    public Task<int> JoinAsync(string gathering) => AskAsync<int>(new Order(Gathering: gathering));
 
     public Task BeginAsync() => AskAsync<bool>(new Order());
 
@@ -44,7 +56,7 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
 
     private static async Task ServeAsync(int nth)
     {
-        using var uplink = new Uplink(nth);
+        using var uplink = new Uplink(nth, counts: false);
         using var audience = new Audience(JsonSerializer.Deserialize<Ticket[]>(await ReadAsync() ?? "[]")!, uplink);
         await audience.ConnectAsync();
         Answer(true);
@@ -53,8 +65,7 @@ internal sealed class AudienceProcess(int nth) : IAsyncDisposable
             switch (JsonSerializer.Deserialize<Order>(line))
             {
                 case { Gathering: { } gathering }:
-                    await audience.JoinAsync(gathering);
-                    Answer(true);
+                    Answer(await audience.JoinAsync(gathering));
                     break;
                 case { Rate: { } rate, Seconds: var seconds }:
                     Answer(await audience.PostAsync(rate, seconds));

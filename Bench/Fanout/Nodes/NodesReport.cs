@@ -7,9 +7,11 @@ namespace Bench.Fanout.Nodes;
 /// <param name="WebUsPerDelivery">Of all web nodes together.</param>
 /// <param name="SiloSilentShare">The share of a core that the silo uses while everybody is inside and nobody posts.</param>
 /// <param name="SiloUsPerPostAboveSilence">What is left of <paramref name="SiloUsPerPost"/> without that.</param>
+/// <param name="JoinsRefused">Each was asked again.</param>
 internal sealed record NodesFigures(
     int Nodes, int Members, int Posts, int Acknowledged, long Delivered, long Missing, long Duplicates, int Cut, int P50Ms, int P99Ms, double FramesPerSecond,
-    double WebUsPerDelivery, double SiloUsPerPost, double SiloSilentShare, double SiloUsPerPostAboveSilence, double JoinSeconds, IReadOnlyList<ProcessFigures> Processes)
+    double WebUsPerDelivery, double SiloUsPerPost, double SiloSilentShare, double SiloUsPerPostAboveSilence, double JoinSeconds, int JoinsRefused,
+    IReadOnlyList<ProcessFigures> Processes)
 {
     public bool LostNothing => Missing == 0 && Duplicates == 0 && Cut == 0 && Acknowledged == Posts;
 }

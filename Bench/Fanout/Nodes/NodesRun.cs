@@ -31,6 +31,7 @@ internal static class NodesRun
             int BranchOf(int member) => member < 2 * smaller ? member % 2 : 0;
             var branches = smaller > 0 ? 2 : 1;
             var tokens = (await Provision.FillAsync(stage.Storage, plan.Members + smaller, branches, BranchOf)).Index().ToLookup(it => BranchOf(it.Index), static it => it.Item);
+            await stage.AnalyseAsync(cancellation);
             await stage.StartAsync();
             for (var branch = branches - 1; branch >= 0; branch--)
             {

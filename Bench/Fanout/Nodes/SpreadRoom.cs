@@ -10,6 +10,8 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
 {
     /// <summary>Seconds in which everything that a silo does now and then comes round once.</summary>
     private const int Silence = 10;
+    /// <summary>The share of a core below which the silo is at rest, and the seconds that it gets for that.</summary>
+    private const double Settled = 0.06, SettlingMost = 120;
 
     private readonly AudienceProcess[] _audiences = [.. parts.Select(static (_, nth) => new AudienceProcess(nth + 1))];
 
@@ -19,8 +21,10 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
     {
         var (members, clock) = (parts.Sum(static it => it.Length), Stopwatch.StartNew());
         await Step($"{members} members connect", Task.WhenAll(_audiences.Zip(parts, static (audience, tickets) => audience.ConnectAsync(tickets))));
-        await Step("they enter", Task.WhenAll(_audiences.Select(it => it.JoinAsync(gathering))));
-        var joined = clock.Elapsed.TotalSeconds;
+        await Step("the silo counts their visits", SettleAsync(cancellation));
+        var entering = Task.WhenAll(_audiences.Select(it => it.JoinAsync(gathering)));
+        await Step("they enter", entering);
+        var (joined, refused) = (clock.Elapsed.TotalSeconds, (await entering).Sum());
         await Step("warming up", PostAsync(plan.Rate, plan.Warmup));
 
         var (quiet, pause) = (Silo.Cpu(), Math.Min(Silence, plan.Seconds));
@@ -38,7 +42,7 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
         return new NodesFigures(
             nodes, members, posts, acknowledged, delivered, Math.Abs(((long)posts * members) - delivered) + heard.Sum(static it => it.Gaps), heard.Sum(static it => it.Duplicates),
             heard.Sum(static it => it.Cut), heard.Max(static it => it.P50Ms), heard.Max(static it => it.P99Ms), Math.Round(heard.Sum(static it => it.Frames) / seconds / members, 2),
-            Each(used[1..^2].Sum(), delivered), Each(used[0], posts), Math.Round(silent, 3), Each(used[0] - (silent * seconds), posts), Math.Round(joined, 1),
+            Each(used[1..^2].Sum(), delivered), Each(used[0], posts), Math.Round(silent, 3), Each(used[0] - (silent * seconds), posts), Math.Round(joined, 1), refused,
             [Figures("silo", used[0], Silo), .. Enumerable.Range(1, nodes).Select(Web), Figures("PostgreSQL", used[^2], null), Figures("load", used[^1], null)]);
 
         ProcessFigures Web(int nth)
@@ -66,6 +70,17 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
     private static double Each(double seconds, long count) => Math.Round(seconds * 1_000_000 / Math.Max(1, count), 2);
 
     private double[] Cpu() => [.. stage.Nodes.Select(static it => it.Process.Cpu()), stage.Postgres.Cpu(), _audiences.Sum(static it => it.Cpu())];
+
+    // What arriving causes goes on for a while, and is no cost of a post.
+    private async Task SettleAsync(CancellationToken cancellation)
+    {
+        for (var (second, used) = (0, 1.0); used > Settled && second < SettlingMost; second++)
+        {
+            var before = Silo.Cpu();
+            await Task.Delay(TimeSpan.FromSeconds(1), cancellation);
+            used = Silo.Cpu() - before;
+        }
+    }
 
     private async Task<(int Acknowledged, Heard[] Heard)> PostAsync(int rate, int seconds)
     {

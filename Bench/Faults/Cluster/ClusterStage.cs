@@ -44,6 +44,13 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
     public static Task<ClusterStage> SetAsync(string hub, string[] roles, IReadOnlyDictionary<string, string> settings) =>
         SetAsync(hub, roles, settings, static _ => Task.CompletedTask);
 
+    /// <summary>As on any database that has run for a day. The planner would otherwise guess, and learn better in the middle of a measurement.</summary>
+    public async Task AnalyseAsync(CancellationToken cancellation)
+    {
+        await using var database = await HubDatabase.OpenAsync(Storage, cancellation);
+        await database.Execute($"analyze member, node, session, credential, office, membership", cancellation);
+    }
+
     public async Task StartAsync()
     {
         foreach (var node in Nodes)
