@@ -11,7 +11,7 @@ internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink 
 {
     private const double Mega = 1024 * 1024;
     private const int Parts = 10;
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5), Idling = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(3), Idling = TimeSpan.FromSeconds(10);
 
     public static async Task<MeasuredBreak> MeasureAsync(int members, int seconds, bool fits, string hub, CancellationToken cancellation)
     {
@@ -25,8 +25,7 @@ internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink 
     private async Task<MeasuredBreak> PlayAsync(int members, TimeSpan length, bool fits)
     {
         var canteen = await Canteen.SetAsync(database, members, cancellation);
-        // As on any database that has run for a day. The planner would otherwise guess, and learn better in the middle of the break.
-        await database.Execute($"analyze", cancellation);
+        await stage.AnalyseAsync(cancellation);
         await stage.StartAsync();
         await canteen.MorningAsync(stage.UrlOf(0), uplink);
         await Task.Delay(Settling, cancellation);
