@@ -15,10 +15,10 @@ internal sealed record Check(int Members, int Seconds, string Figure, double Pre
 internal static class SizingCommand
 {
     /// <summary>
-    /// All but one take a twelfth, a sixth and a third of the members and of the time of <c>noon</c>, so that people arrive and speak as fast as there.
-    /// The one of 1,000 is slower.
+    /// All but one take a twelfth, a sixth and a quarter of the members and of the time of <c>noon</c>, so that people arrive and speak as fast as there.
+    /// The one of 500 is slower.
     /// </summary>
-    private static readonly (int Members, int Seconds, bool Fits)[] Plan = [(894, 50, true), (1_788, 100, true), (1_000, 90, false), (3_577, 200, false)];
+    private static readonly (int Members, int Seconds, bool Fits)[] Plan = [(894, 50, true), (1_788, 100, true), (500, 40, false), (2_682, 150, false)];
 
     public static string Kept => Path.Combine(Repository.Root(), "Bench", "Sizing", "breaks.json");
 
@@ -32,7 +32,7 @@ internal static class SizingCommand
         };
         var measure = new Option<string[]>("--measure")
         {
-            Description = "first play breaks on this machine and write them to the file of breaks: all (12 min), or those of some sizes",
+            Description = "first play breaks on this machine and write them to the file of breaks: all (11 min), or those of some sizes",
             AllowMultipleArgumentsPerToken = true,
         };
         measure.AcceptOnlyFromAmong(["all", .. Plan.Select(static it => $"{it.Members}")]);
