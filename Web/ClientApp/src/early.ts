@@ -4,7 +4,7 @@
  * app does. It must not import Vue, or it would wait for it.
  */
 import { glanceAt } from '@/member/now/glance'
-import { readToday } from '@/member/now/read'
+import { prepareToday, readToday } from '@/member/now/read'
 import { getAhead } from '@/shared/api/http'
 import { pointsKey } from '@/shared/api/points'
 import type { RefusedError } from '@/shared/api/refusal'
@@ -23,6 +23,7 @@ async function connect(): Promise<unknown> {
 }
 
 async function glance(): Promise<void> {
+  prepareToday()
   const view = await readToday()
   const app = document.querySelector('#app:empty')
   const loaded = performance.getEntriesByName(document.scripts[0]!.src).length
