@@ -51,7 +51,8 @@ internal static class ScrollCommand
 
         for (var at = 0; at < messages; at += PostsAtOnce)
         {
-            await Task.WhenAll(Enumerable.Range(at, Math.Min(PostsAtOnce, messages - at)).Select(SayAsync));
+            // The hub ends a connection that sends more than 100 messages a second.
+            await Task.WhenAll([Task.Delay(125, cancellation), .. Enumerable.Range(at, Math.Min(PostsAtOnce, messages - at)).Select(SayAsync)]);
         }
 
         var browser = await Chromium.SharedAsync();

@@ -109,6 +109,11 @@ public sealed class LeanClient(Tally tally) : IRoomMember
     {
         var id = Interlocked.Increment(ref _call);
         var answer = _calls[id] = new TaskCompletionSource<(bool, long)>(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (_socket.State != WebSocketState.Open)
+        {
+            throw new IOException("The connection is closed.");
+        }
+
         await SendAsync($$"""{"type":1,"invocationId":"{{id}}","target":"{{target}}","arguments":[{{arguments}}]}""");
         return await answer.Task.WaitAsync(TimeSpan.FromSeconds(60));
     }
