@@ -207,6 +207,13 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Null((await corrections.Decide(year.Above, objection.Result, new DecideCorrection(People.Request(), Apply: false, "有签到", null))).Refusal);
         Assert.Equal(Done, await year.State(DutyIds.ThemeDay, "2026-04"));
 
+        // Nor does the secretary decide on the figures that the entry went into.
+        foreach (var (field, about) in new[] { (CorrectionField.Hours, "2026/themeDay"), (CorrectionField.Figure, "2026-04/attended") })
+        {
+            var dispute = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), field, null, "不对", about));
+            Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(year.Secretary, dispute.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
+        }
+
         Task<Outcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
             People.Request(), ThemeDay, "植树", YearScene.Moment(time).ToUnixTimeMilliseconds(), 60, [year.Secretary.Member, year.Members[1].Member],
             Excused: [year.Members[2].Member], Decisions: ["周五前换灯"]));

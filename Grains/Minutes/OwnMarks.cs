@@ -42,10 +42,19 @@ public sealed class OwnMarks(HubDatabase database, GatheringQueries gatherings, 
         .Select(static it => it.ToString()).FirstOrDefault(name => name.Equals(asked, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Officers who set a mark for the member by hand or entered the whole meeting later, and so cannot decide a dispute about it.</summary>
-    internal Task<IReadOnlyList<string>> EnteredBy(string gathering, string member) => database.Query<string>($"""
-        select distinct actor from audit where subject = {gathering} and actor <> {member}
-            and (action = {Votes.VoteActions.EnterLate} or (detail = {member} and action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})))
-        """);
+    internal Task<IReadOnlyList<string>> EnteredBy(string gathering, string member) =>
+        database.Query<string>($"select distinct a.actor from audit a where a.subject = {gathering} and {Enters(member)}");
+
+    /// <summary>The same officers, for a figure that adds up the member's meetings <c>g</c> of some time.</summary>
+    internal static Sql EnteredIn(string member, DateTimeOffset from, DateTimeOffset to) => $"""
+        select a.actor from roster_line l cross join gathering g cross join audit a
+        where l.member = {member} and g.id = l.gathering and g.opened_at >= {from} and g.opened_at < {to} and a.subject = g.id and {Enters(member)}
+        """;
+
+    private static Sql Enters(string member) => $"""
+        a.actor <> {member}
+            and (a.action = {Votes.VoteActions.EnterLate} or (a.detail = {member} and a.action in ({AttendanceActions.Excuse}, {AttendanceActions.OnSite}, {AttendanceActions.OffSite})))
+        """;
 
     /// <summary>
     /// As in a ledger, the wrong entries are struck out and stay legible, and new ones follow for months, 学时 and exports to read. Signed

@@ -61,12 +61,13 @@ public sealed class MonthLines(HubDatabase database, MonthFacts facts, IGrainFac
         (await Now(member, month, cancellation)).Figures is { Count: > 0 } rows
             ? [.. Figures.Select(it => rows.Exists(row => row[(int)it] is null) ? null : rows.Sum(row => row[(int)it]))] : null;
 
-    /// <summary>Officers by whose word a figure is what it is: who excused the member from a session of that month.</summary>
+    /// <summary>Officers by whose word a figure is what it is: who excused the member from a session of that month, marked them, or entered it later.</summary>
     internal async Task<IReadOnlyList<string>> EnteredBy(string member, Month month, MonthFigure figure) =>
         figure is not (MonthFigure.Expected or MonthFigure.Attended) ? [] : await database.Query<string>($"""
             select distinct e.excused_by from excuse e join gathering g on g.id = e.gathering
             where e.member = {member} and e.excused_by <> {member} and g.opened_at >= {calendar.At(month.First, TimeOnly.MinValue)}
                 and g.opened_at < {calendar.At(month.Last.AddDays(1), TimeOnly.MinValue)}
+            union {Minutes.OwnMarks.EnteredIn(member, calendar.At(month.First, TimeOnly.MinValue), calendar.At(month.Last.AddDays(1), TimeOnly.MinValue))}
             """);
 
     private async Task<(List<MonthSpan> Spans, List<long?[]> Figures)> Now(string member, Month month, CancellationToken cancellation)

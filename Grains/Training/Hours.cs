@@ -83,11 +83,18 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
         }
     }
 
-    /// <summary>Officers who checked the member in by name. They don't decide a dispute about those hours.</summary>
-    internal async Task<IReadOnlyList<string>> EnteredBy(string member, int year, HourKind kind) => kind != HourKind.Class ? [] : await database.Query<string>($"""
-        select distinct k.entered_by from training_check_in k join training_half_day h on h.class = k.class and h.nth = k.nth
-        where k.member = {member} and k.entered_by is not null and h.starts_at >= {Span(year).From} and h.starts_at < {Span(year).To}
-        """);
+    /// <summary>Officers who checked the member in by name, or entered a session later. They don't decide a dispute about those hours.</summary>
+    internal async Task<IReadOnlyList<string>> EnteredBy(string member, int year, HourKind kind) => kind switch
+    {
+        HourKind.Course => [],
+        HourKind.Class => await database.Query<string>($"""
+            select distinct k.entered_by from training_check_in k join training_half_day h on h.class = k.class and h.nth = k.nth
+            where k.member = {member} and k.entered_by is not null and h.starts_at >= {Span(year).From} and h.starts_at < {Span(year).To}
+            """),
+        _ => await database.Query<string>($"""
+            {Minutes.OwnMarks.EnteredIn(member, Span(year).From, Span(year).To)} and {KindOfGathering} = {kind} group by a.actor
+            """),
+    };
 
     internal (DateTimeOffset From, DateTimeOffset To) Span(int year) =>
         (calendar.At(new DateOnly(year, 1, 1), TimeOnly.MinValue), calendar.At(new DateOnly(year + 1, 1, 1), TimeOnly.MinValue));
