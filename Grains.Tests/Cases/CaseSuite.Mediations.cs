@@ -47,6 +47,11 @@ public abstract partial class CaseSuite
         Assert.Equal(["夜里太吵", "底线是十点"], await TextsAsync(_secretary));
         Assert.Empty(await TextsAsync(_deputy));
 
+        await TakeAsync(_secretary, id, CaseStep.Release);
+        await TakeAsync(_deputy, id, CaseStep.Take);
+        await TakeAsync(_member, id, CaseStep.Write, "换人了", MediationKind.First);
+        Assert.Equal(["换人了"], await TextsAsync(_deputy));
+
         async Task<string[]> TextsAsync(Actor by) => [.. (await ViewAsync(id, by)).Entries.Select(static it => it.Text).Where(static it => it != "")];
     }
 

@@ -73,6 +73,12 @@ public sealed partial class CaseFile
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
     private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer);
 
+    /// <summary>What was confided to one officer does not pass to whoever takes the case from them.</summary>
+    private bool IsConfided(CaseEntry entry, string officer) => Handler?.Member == officer
+        && (LastOfAnother(officer) is not { } last || (entry.Seq > last && entry.At >= Row.TakenAt));
+
+    private int? LastOfAnother(string officer) => Entries.LastOrDefault(it => it.Side is null && !string.IsNullOrEmpty(it.Author) && it.Author != officer)?.Seq;
+
     private bool IsAbove(string member) => OfficersAbove.Any(it => it.Member == member);
 
     private void Give(string? officer) => Row = Row with { Officer = officer, TakenAt = officer is null ? null : Now };

@@ -61,7 +61,7 @@ public sealed partial class CaseFile
 
     /// <summary>Whether the caller reads the entry.</summary>
     public bool Reads(CaseEntry entry) => Me is { } me ? IsFor(me, entry)
-        : IsVisible && (!Terms.Confides || entry.Readers == Readers.All || By.Actor is null || Handler?.Member == By.Actor.Member);
+        : IsVisible && (!Terms.Confides || entry.Readers == Readers.All || By.Actor is null || IsConfided(entry, By.Actor.Member));
 
     /// <summary>Adds a party, or replaces the one of its side.</summary>
     public void Join(CaseParty party)
