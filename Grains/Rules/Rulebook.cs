@@ -706,7 +706,8 @@ public static class Rulebook
     public static readonly Refusal CaseNoDesk = new("case.no-desk", "系统内没有与此事无关的负责人可以办理。请向上一级党委或纪委反映，或拨打 12388。", "Everybody in the hub who could handle this is involved. Turn to the Party committee or the discipline inspection commission above, or call 12388.");
     public static readonly Refusal CaseDeskOnly = new("case.desk-only", "这一步由承办方来做。", "This step is for those who handle the case.", 403);
     public static readonly Refusal CaseFilerOnly = new("case.filer-only", "这一步只有提出的人能做。", "Only the person who filed the case can do this.", 403);
-    public static readonly Refusal CaseCodeOfficer = new("case.code-officer", "查询码和专用链接只能由本人使用。你是经办人员，请从工作台办理。", "A code or personal link is for its holder alone. As an officer of this desk, please work from the desk.", 403);
+    public static readonly Refusal CaseCodeOfficer = new("case.code-officer", "查询码和专用链接只能由本人使用。经办人员请从工作台办理；如果你就是本人，请先退出登录。",
+        "A code or personal link is for its holder alone. Officers work from the desk; if it is your own, sign out first.", 403);
     public static readonly Refusal CaseTaken = new("case.taken", "这件事已由另一位同志接手。", "Another officer has taken this case.");
     public static readonly Refusal CaseMovedOn = new("case.moved-on", "现在不能做这一步，请看最新进展。", "This can't be done now. Look at where the case stands.");
     public static readonly Refusal AppealDecision = new("appeal.decision", "请选择决定的种类、作出决定的组织和日期，日期不能晚于今天。", "Choose the kind of decision, the body that made it and its date, which cannot be after today.", 400);

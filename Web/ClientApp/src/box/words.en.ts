@@ -15,7 +15,8 @@ const words: typeof zh = {
     "You haven't chosen from the list. Unless exactly one unit has this name, the report goes to the top level.",
   change: 'Change',
   names: 'Who (optional, up to 5 people)',
-  namesHint: 'Write one full name in each field. Nobody under a person you name will see the report.',
+  namesHint:
+    'Write one full name in each field, in Chinese characters and not in pinyin. Nobody under a person you name will see the report.',
   name: (n) => `Name of person ${n}`,
   more: 'Add a person',
   text: 'What happened',
