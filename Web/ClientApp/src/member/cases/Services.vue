@@ -82,10 +82,10 @@ useNotice(['case'], list.load)
   gap: 4px;
   color: inherit;
   text-decoration: none;
-  border: 1px solid var(--line);
+  border: 1px solid var(--edge);
 }
 .entries > a:hover {
-  border-color: var(--edge);
+  border-color: currentColor;
 }
 @media (min-width: 768px) {
   nav.entries {
