@@ -44,7 +44,11 @@ export const useSession = defineStore('session', () => {
       me.value = { ...me.value, mustChange: true, mustEnrol }
   })
 
+  let last: string | undefined
   function began(answer: Me): void {
+    // Pages and stores still hold what the last person saw. Only a new start is sure to forget all of it.
+    if (last && last !== answer.member) return location.reload()
+    last = answer.member
     me.value = answer
     state.value = 'in'
   }
