@@ -1,8 +1,11 @@
 using System.Diagnostics;
+using System.Net.WebSockets;
 using Dapper;
 using Grains.Accounts;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
+using Web.Live.Connections;
+using Web.Live.Sockets;
 using Web.Tests.Live;
 using Web.Tests.Support;
 
@@ -36,6 +39,26 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
         var joined = await back.Hub.Ask("Join", gathering, epoch, last);
         Assert.True(joined.GetProperty("recovered").GetBoolean());
         Assert.Equal(Enumerable.Range((int)last + 1, (int)(missed - last)), joined.GetProperty("entries").EnumerateArray().Select(static e => e.GetProperty("s").GetInt32()));
+    }
+
+    [Fact]
+    public async Task A_socket_whose_session_ended_before_its_handshake_is_not_served()
+    {
+        using var caller = await server.SignInAsync(Tenant.Spare);
+        using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin, beforeHandshake: () => caller.PostAsync("/api/sign-out", "{}"));
+
+        Assert.Equal("signed-out", (await socket.HearAsync("bye")).GetProperty("code").GetString());
+        Assert.Empty(server.Services.GetRequiredService<HubConnections>().Of(Tenant.Spare.Id));
+    }
+
+    [Fact]
+    public async Task A_socket_that_never_pings_is_given_up_after_thirty_seconds()
+    {
+        using var caller = await server.SignInAsync(Tenant.NonRegistered);
+        using var socket = await HubSocket.OpenAsync(server.Origin, caller.Token, server.Origin);
+        server.Services.GetRequiredService<LiveSockets>().Beat(Environment.TickCount64 + 34_000);
+
+        await Assert.ThrowsAnyAsync<WebSocketException>(() => socket.HearAsync("nothing"));
     }
 
     // As another node would: the row is gone, and the message about it was lost.

@@ -219,7 +219,7 @@ public sealed class RelayTests : IDisposable
     public async Task A_connection_whose_write_is_stuck_is_told_and_cut()
     {
         await using var relays = new RelayDirectory(new FakeGrains(_gathering).Services(_clock, _meter), NullLogger<CommandGate>.Instance);
-        var connections = new HubConnections(relays, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
+        var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var outlet = new FakeOutlet("1");
         var stuck = Someone.Connection(outlet, _clock);
         connections.Add(stuck);
@@ -242,7 +242,7 @@ public sealed class RelayTests : IDisposable
     public async Task Who_comes_in_while_the_hub_stops_is_told_to_come_back_too()
     {
         await using var relays = new RelayDirectory(new FakeGrains(_gathering).Services(_clock, _meter), NullLogger<CommandGate>.Instance);
-        var connections = new HubConnections(relays, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
+        var connections = new HubConnections(relays, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         var (early, late) = (new FakeOutlet("1"), new FakeOutlet("2"));
         connections.Add(Someone.Connection(early, _clock));
 
@@ -258,7 +258,7 @@ public sealed class RelayTests : IDisposable
     [Fact]
     public void A_node_is_calm_only_when_it_has_been_up_without_news_for_a_while()
     {
-        var connections = new HubConnections(null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
+        var connections = new HubConnections(null!, null!, null!, _meter, _clock, NullLogger<HubConnections>.Instance);
         Assert.False(connections.IsCalm);
         _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.CalmMilliseconds));
         Assert.True(connections.IsCalm);

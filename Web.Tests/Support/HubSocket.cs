@@ -21,7 +21,7 @@ public sealed class HubSocket : IDisposable
     public int Status { get; private set; }
 
     /// <summary>Opens a socket with the cookie and an Origin; null sends none.</summary>
-    public static async Task<HubSocket> OpenAsync(string origin, string? token, string? claimedOrigin, X509Certificate? trusted = null)
+    public static async Task<HubSocket> OpenAsync(string origin, string? token, string? claimedOrigin, X509Certificate? trusted = null, Func<Task>? beforeHandshake = null)
     {
         var hub = new HubSocket();
         hub._socket.Options.RemoteCertificateValidationCallback = trusted is null ? null : (_, shown, _, _) => trusted.Equals(shown);
@@ -40,6 +40,7 @@ public sealed class HubSocket : IDisposable
         {
             await hub._socket.ConnectAsync(new Uri(origin.Replace("http", "ws", StringComparison.Ordinal) + "/hub"), hub._patience.Token);
             hub.Status = 101;
+            await (beforeHandshake?.Invoke() ?? Task.CompletedTask);
             await hub.SendAsync("""{"protocol":"json","version":1}""");
             await hub.ReceiveAsync();
         }

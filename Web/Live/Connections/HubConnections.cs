@@ -7,6 +7,7 @@ using Web.Live.Node;
 using Web.Live.Rooms;
 using Web.Live.Sockets;
 using Web.Live.Wire;
+using Web.SignIn;
 
 namespace Web.Live.Connections;
 
@@ -16,7 +17,7 @@ namespace Web.Live.Connections;
 /// A connection whose member cannot be read is told to come back; one that is cut gives its seats up as lost.
 /// </summary>
 public sealed partial class HubConnections(
-    RelayDirectory relays, ActorReader actors, LiveMeter meter, TimeProvider time, ILogger<HubConnections> logger) : HubLifetimeManager<ActivityHub>
+    RelayDirectory relays, ActorReader actors, SessionCache sessions, LiveMeter meter, TimeProvider time, ILogger<HubConnections> logger) : HubLifetimeManager<ActivityHub>
 {
     /// <summary>Connections of one member; one more ends the oldest.</summary>
     public const int ConnectionsMost = 10;
@@ -82,7 +83,8 @@ public sealed partial class HubConnections(
         Interlocked.Increment(ref _arriving);
         try
         {
-            if (await actors.Of(member) is { } actor)
+            // SignalR's handshake may come long after the socket's, and the session may have ended in between.
+            if (await sessions.FindAsync(session, CancellationToken.None) is not null && await actors.Of(member) is { } actor)
             {
                 var live = new LiveConnection(outlet, session, actor, time);
                 connection.Protocol = new WatchedProtocol(connection.Protocol, live, spent => Farewell(spent, ByeCode.TooManyErrors));

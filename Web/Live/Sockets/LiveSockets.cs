@@ -25,6 +25,9 @@ public sealed class LiveSockets(IServiceProvider services)
 
     private readonly ConcurrentDictionary<string, SocketConnection> _all = new(StringComparer.Ordinal);
 
+    /// <summary>Lets SignalR say goodbye first to the clients whose silence it does count.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(3);
+
     public int Count => _all.Count;
 
     /// <summary>Answers a handshake. The request ends there; its connection is served afterwards (<see cref="Handover"/>).</summary>
@@ -46,13 +49,20 @@ public sealed class LiveSockets(IServiceProvider services)
     }
 
     /// <summary>To be called once a second. Who cannot be served any more is ended; the others do not notice.</summary>
-    public void Beat()
+    public void Beat() => Beat(Environment.TickCount64);
+
+    internal void Beat(long now)
     {
         foreach (var (_, connection) in _all)
         {
             try
             {
                 connection.Beat();
+                // SignalR counts a client's silence only from its first ping on.
+                if (now - connection.HeardAt > (LiveServices.SilenceMost + Grace).TotalMilliseconds)
+                {
+                    connection.Abort();
+                }
             }
             catch (Exception)
             {

@@ -27,6 +27,7 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     private IDictionary<object, object?>? _items;
     private bool _ended;
     private int _silent;
+    private long _heardAt = Environment.TickCount64;
 
     /// <param name="socket">Stands on <paramref name="stream"/>.</param>
     public SocketConnection(string id, ConnectionContext transport, WebSocket socket, SocketStream stream)
@@ -46,6 +47,8 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
     /// <summary>Who was signed in at the handshake, and with which session.</summary>
     public required (string Member, string Session) Caller { get; init; }
     public OutboundFrames Frames => _stream.Frames;
+    /// <summary>When the client last sent anything, as <see cref="Environment.TickCount64"/>.</summary>
+    public long HeardAt => Volatile.Read(ref _heardAt);
 
     PipeReader IDuplexPipe.Input => _in.Reader;
     PipeWriter IDuplexPipe.Output => Frames;
@@ -106,6 +109,7 @@ public sealed class SocketConnection : ConnectionContext, IDuplexPipe, IConnecti
                 && await _socket.ReceiveAsync(_in.Writer.GetMemory(), CancellationToken.None) is { MessageType: not WebSocketMessageType.Close } part)
             {
                 _stream.Carried(part.Count);
+                Volatile.Write(ref _heardAt, Environment.TickCount64);
                 _in.Writer.Advance(part.Count);
                 // What SignalR does not want any more is read away until the client closes, or has sent too much of it.
                 if ((await _in.Writer.FlushAsync()).IsCompleted && (unwanted += part.Count) > SocketStream.EmptyMost)
