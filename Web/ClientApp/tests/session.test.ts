@@ -1,20 +1,19 @@
 import { createPinia, setActivePinia } from 'pinia'
-import { expect, test, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { useSession } from '@/shared/stores/session'
 
-vi.mock('@/shared/api/session', () => ({
-  signIn: async (member: string) => ({ member, offices: [] }),
-  deviceName: () => '',
-}))
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
 
-test('the next person in a tab starts the app anew, and the same person does not', async () => {
-  const reload = vi.fn()
-  vi.stubGlobal('location', { reload })
-  vi.stubGlobal('localStorage', { removeItem: () => undefined })
+it('starts the app anew for the next person in a tab, and not for the same one', async () => {
+  const reload = vi.spyOn(location, 'reload').mockReturnValue()
   setActivePinia(createPinia())
   const session = useSession()
   for (const member of ['m-1', 'm-1', 'm-2']) {
     expect(reload).not.toHaveBeenCalled()
+    vi.stubGlobal('fetch', async () => Response.json({ member, offices: [] }))
     session.ended()
     await session.signIn(member, '')
   }
