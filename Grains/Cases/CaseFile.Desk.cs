@@ -73,7 +73,7 @@ public sealed partial class CaseFile
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
     private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer);
 
-    /// <summary>What was confided to one officer does not pass to whoever takes the case from them.</summary>
+    /// <summary>An officer who takes a case over can't read what was told to the previous one in confidence.</summary>
     private bool IsConfided(CaseEntry entry, string officer) => Handler?.Member == officer
         && (LastOfAnother(officer) is not { } last || (entry.Seq > last && entry.At >= Row.TakenAt));
 

@@ -5,7 +5,7 @@ using Storage;
 
 namespace Grains.Declarations;
 
-/// <summary>A member who was answered instead of taken in can appeal, until they declare anew. Undone, the declaration waits at its desk again.</summary>
+/// <summary>A member can appeal a refused declaration until they make a new one. If the refusal is annulled, the declaration returns to its desk.</summary>
 public sealed class RefusedDeclarations(HubDatabase database) : IFeature, IAppealable
 {
     public DecisionKind Kind => DecisionKind.Declaration;

@@ -114,7 +114,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
             """) ?? "");
     }
 
-    /// <summary>Bars those of the nodes at which somebody who is named holds a post. A title also fits whoever has held it before.</summary>
+    /// <summary>Bars each of these nodes where a named person holds a post. A title also matches its former holders.</summary>
     private async Task BarPosts(BarredPart barred, string[] nodes)
     {
         var people = (await Posts(await database.Query<string>($"select distinct o.member from office o where o.node in {nodes} and {Runs(clock.Now())}")))

@@ -55,7 +55,7 @@ public sealed class Pace(TimeProvider time, int cores = 1)
         }
     }
 
-    /// <summary>Sets the pace anew; to be called a few times a second with all the processor time that the node has used.</summary>
+    /// <summary>Updates the pace. Call it a few times a second with the node's total processor time.</summary>
     public void Adjust(TimeSpan processor)
     {
         lock (_gate)
