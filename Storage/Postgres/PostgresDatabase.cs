@@ -15,6 +15,13 @@ internal sealed class PostgresDatabase : HubDatabase
 {
     public const int ConnectSeconds = 5;
     public const int CommandSeconds = 15;
+    /// <summary>
+    /// Unless the connection string names its own. Each connection plans every statement several times before it keeps the plan, and
+    /// planning costs more than running: a server that answered a rush with more connections would only get slower.
+    /// </summary>
+    public const int PoolSize = 20;
+    /// <summary>For each connection. Enough for all the statements of a member's everyday pages: one that drops out is planned all over again.</summary>
+    private const int PreparedMost = 400;
     // Any number that nobody else on the server uses for an advisory lock: "hub" in ASCII.
     // A step that waits for a table keeps every serving hub waiting behind it, so it gives up soon and is tried again.
     // It does so before the server looks for deadlocks, which might end a room's commit instead.
@@ -56,11 +63,12 @@ internal sealed class PostgresDatabase : HubDatabase
                 Timeout = ConnectSeconds,
                 CommandTimeout = CommandSeconds,
                 ApplicationName = "hub",
-                MaxAutoPrepare = 128,
-                AutoPrepareMinUsages = 3,
+                MaxAutoPrepare = PreparedMost,
+                AutoPrepareMinUsages = 2,
                 // Hub leaves no state in a session, and resetting one adds seven statements to every query.
                 NoResetOnClose = true,
             };
+            settings.MaxPoolSize = settings.ShouldSerialize("Maximum Pool Size") ? settings.MaxPoolSize : Math.Max(PoolSize, settings.MinPoolSize);
             settings.Options = (settings.Options + " -c synchronous_commit=on").TrimStart();
             var pooled = settings.ToString();
             var source = new NpgsqlDataSourceBuilder(pooled).Build();

@@ -16,8 +16,6 @@ namespace Bench.Faults.Cluster;
 internal sealed class ClusterStage : IStage, IAsyncDisposable
 {
     private const string Name = "hub";
-    /// <summary>What the processes' pools share of the 200 connections that the server takes.</summary>
-    private const int Connections = 160;
     private readonly string _folder = Directory.CreateTempSubdirectory("hub-cluster-").FullName;
     private PostgresServer? _postgres;
     private ClusterNode[] _webs = [];
@@ -67,7 +65,7 @@ internal sealed class ClusterStage : IStage, IAsyncDisposable
             stage._postgres = await PostgresServer.StartAsync();
             var database = await stage._postgres.CreateDatabaseAsync();
             stage.Storage = new StorageOptions { Data = stage._folder, Postgres = database };
-            stage.Nodes = [.. roles.Select(role => new ClusterNode(hub, stage._folder, $"{database};Maximum Pool Size={Connections / roles.Length}", role, settings))];
+            stage.Nodes = [.. roles.Select(role => new ClusterNode(hub, stage._folder, database, role, settings))];
             stage._webs = [.. stage.Nodes.Where(static n => n.IsWeb)];
             await dress(stage);
             return stage;
