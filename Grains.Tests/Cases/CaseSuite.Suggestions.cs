@@ -97,6 +97,7 @@ public abstract partial class CaseSuite
         Assert.Equal(Rulebook.CaseDeskOnly, await Suggestions.Merge(second, later, new MergeSuggestion(NewId, earlier)));
         Assert.Equal(Rulebook.SuggestionMerge, await Suggestions.Merge(_deputy, earlier, new MergeSuggestion(NewId, later)));
         Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));
+        Assert.DoesNotContain(CaseStep.Withdraw, (await ViewAsync(earlier, _member)).May);
         Assert.Equal(Rulebook.SuggestionShared, await TryAsync(_member, earlier, CaseStep.Withdraw));
         await AnswerAsync(_deputy, earlier, "done");
 

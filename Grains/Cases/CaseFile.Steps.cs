@@ -42,7 +42,7 @@ public sealed partial class CaseFile
         CaseStep.Accept or CaseStep.Decline => AskHandle() ?? When(Row.State == CaseState.Filed),
         CaseStep.Ask => AskHandle() ?? When(Row.IsRunning && !IsPaused),
         CaseStep.Answer => AskHandle() ?? When(Row.State == CaseState.Accepted || Row.AnsweredAt is not null),
-        CaseStep.Withdraw => AskOwner() ?? When(Row.IsRunning && _answers.Count == 0),
+        CaseStep.Withdraw => AskOwner() ?? When(Row.IsRunning && _answers.Count == 0) ?? (_parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Terms.Shared : null),
         CaseStep.Solved => AskOwner() ?? When(Row.State != CaseState.Closed && _answers.Count > 0),
         CaseStep.Unsolved => AskOwner() ?? When(Row.State == CaseState.Answered),
         CaseStep.Raise => AskOwner() ?? When(Now < RaiseBy),

@@ -50,6 +50,9 @@ public sealed record CaseTerms(Role[] Roles)
     /// <summary>The outcome that promises something by a day. The case stays on the desk, with that day as its deadline.</summary>
     public string? Promise { get; init; }
 
+    /// <summary>Why one of several owners can't withdraw it. Null: any of them can.</summary>
+    public Refusal? Shared { get; init; }
+
     /// <summary>Steps of the engine that nobody can ask for in this kind.</summary>
     public CaseStep[] Without { get; init; } = [];
 

@@ -11,11 +11,7 @@ public sealed class SuggestionKind(ChatSources sources) : IFeature, ICaseKind
 
     public CaseKind Kind => CaseKind.Suggestion;
 
-    public CaseTerms Terms { get; } = new(Rights.ModeratorRoles) { Outcomes = ["done", "planned", "declined"], Promise = "planned" };
+    public CaseTerms Terms { get; } = new(Rights.ModeratorRoles) { Outcomes = ["done", "planned", "declined"], Promise = "planned", Shared = Rulebook.SuggestionShared };
 
     public async Task<bool> Hides(CaseFile file) => file.Me!.Role == PartyRole.Follower && await sources.IsGone(file.Me.Member!, file.Id);
-
-    /// <summary>After a merger, one author cannot take back what others have suggested too.</summary>
-    public Task<Changes> After(CaseStep taken, CaseFile file) =>
-        Task.FromResult(taken == CaseStep.Withdraw && file.Parties.Count(static it => it.Role == PartyRole.Owner) > 1 ? Rulebook.SuggestionShared : new Changes());
 }
