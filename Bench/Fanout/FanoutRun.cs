@@ -46,6 +46,7 @@ internal static class FanoutRun
     {
         await using var server = await peer.StartAsync(cancellation);
         PlainMember.Restart();
-        return await new Load(plan, server.Url, [], "g-bench", server, tally => peer.Member(tally, server.Url)).RunAsync(peer.Name, cancellation);
+        var warmed = plan with { Warmup = Math.Min(plan.Warmup, peer.WarmupMost) };
+        return await new Load(warmed, server.Url, [], "g-bench", server, tally => peer.Member(tally, server.Url)).RunAsync(peer.Name, cancellation);
     }
 }

@@ -23,6 +23,9 @@ internal abstract class Peer
 
     public abstract string Name { get; }
 
+    /// <summary>The most seconds of warming up that it has use for. One that can't keep up would take minutes over the posts of a longer time.</summary>
+    public virtual int WarmupMost => 3;
+
     /// <summary>Starts it on core 0.</summary>
     /// <exception cref="InvalidOperationException">It is not installed here; the message says what to do.</exception>
     public abstract Task<ServerProcess> StartAsync(CancellationToken cancellation);
@@ -33,6 +36,8 @@ internal abstract class Peer
     private sealed class Stock : Peer
     {
         public override string Name => "plain SignalR";
+
+        public override int WarmupMost => int.MaxValue;
 
         public override Task<ServerProcess> StartAsync(CancellationToken cancellation) =>
             ServerProcess.StartAsync(Assembly.GetExecutingAssembly().Location, ["stock-server"]);

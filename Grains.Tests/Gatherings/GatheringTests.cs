@@ -103,6 +103,25 @@ public sealed class GatheringTests(HubFixture hub) : IClassFixture<HubFixture>
         GC.KeepAlive(relay);
     }
 
+    [Theory]
+    [InlineData(1, 4)]
+    [InlineData(4, 4)]
+    [InlineData(4, 400)]
+    public async Task A_post_leaves_the_silo_once_for_each_web_node_however_many_are_inside(int nodes, int members)
+    {
+        var gathering = await New().Opened(members);
+        TestRelay[] relays = [.. Enumerable.Range(0, nodes).Select(static _ => new TestRelay())];
+        await Task.WhenAll(relays.Select((relay, nth) => gathering.Grain.Subscribe($"n-{nth}", hub.Grains.Listen<IRelayObserver>(relay))));
+        await Task.WhenAll(Enumerable.Range(1, members).Select(nth => gathering.Enter($"m-{nth}", node: $"n-{nth % nodes}")));
+
+        var (first, second) = (await gathering.Post("m-1", "c-1"), await gathering.Post("m-2", "c-2"));
+
+        foreach (var relay in relays)
+        {
+            Assert.Equal((first.Seq, second.Seq), (Assert.Single((await relay.Entries()).Entries).Seq, Assert.Single((await relay.Entries()).Entries).Seq));
+        }
+    }
+
     [Fact]
     public async Task Hiding_muting_and_slow_mode_are_entries_that_bind()
     {

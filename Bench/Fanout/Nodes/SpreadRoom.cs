@@ -8,8 +8,8 @@ namespace Bench.Fanout.Nodes;
 /// <param name="parts">The members of each load process. Those of the first one post.</param>
 internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncDisposable
 {
-    /// <summary>Seconds in which everything that a silo does now and then comes round once.</summary>
-    private const int Silence = 10;
+    /// <summary>Seconds in which everything that a process does now and then comes round several times.</summary>
+    private const int Silence = 30;
     /// <summary>The share of a core below which the silo is at rest, and the seconds that it gets for that.</summary>
     private const double Settled = 0.06, SettlingMost = 120;
 
@@ -27,9 +27,9 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
         var (joined, refused) = (clock.Elapsed.TotalSeconds, (await entering).Sum());
         await Step("warming up", PostAsync(plan.Rate, plan.Warmup));
 
-        var (quiet, pause) = (Silo.Cpu(), Math.Min(Silence, plan.Seconds));
+        var (quiet, pause) = (Cpu(), Math.Min(Silence, plan.Seconds));
         await Step("silence", Task.Delay(TimeSpan.FromSeconds(pause), cancellation));
-        var silent = (Silo.Cpu() - quiet) / pause;
+        double[] silent = [.. Cpu().Zip(quiet, (now, then) => (now - then) / pause)];
 
         await Task.WhenAll(_audiences.Select(static it => it.BeginAsync()));
         var (before, began) = (Cpu(), clock.Elapsed);
@@ -37,26 +37,28 @@ internal sealed class SpreadRoom(ClusterStage stage, Ticket[][] parts) : IAsyncD
         await Step("measuring", posting);
         var (used, seconds, posts) = (Cpu().Zip(before, static (now, then) => now - then).ToArray(), (clock.Elapsed - began).TotalSeconds, plan.Rate * plan.Seconds);
 
+        double[] caused = [.. used.Zip(silent, (all, share) => all - (share * seconds))];
         var (acknowledged, heard) = await posting;
         var (delivered, nodes) = (heard.Sum(static it => it.Delivered), stage.Nodes.Length - 1);
         return new NodesFigures(
             nodes, members, posts, acknowledged, delivered, Math.Abs(((long)posts * members) - delivered) + heard.Sum(static it => it.Gaps), heard.Sum(static it => it.Duplicates),
             heard.Sum(static it => it.Cut), heard.Max(static it => it.P50Ms), heard.Max(static it => it.P99Ms), Math.Round(heard.Sum(static it => it.Frames) / seconds / members, 2),
-            Each(used[1..^2].Sum(), delivered), Each(used[0], posts), Math.Round(silent, 3), Each(used[0] - (silent * seconds), posts), Math.Round(joined, 1), refused,
-            [Figures("silo", used[0], Silo), .. Enumerable.Range(1, nodes).Select(Web), Figures("PostgreSQL", used[^2], null), Figures("load", used[^1], null)]);
+            Each(caused[1..^2].Sum(), delivered), Each(caused[0], posts), Math.Round(joined, 1), refused,
+            [Figures("silo", 0, Silo), .. Enumerable.Range(1, nodes).Select(Web), Figures("PostgreSQL", ^2, null), Figures("load", ^1, null)]);
 
         ProcessFigures Web(int nth)
         {
             var its = Array.FindAll(heard, it => it.Url == stage.Nodes[nth].Url);
-            return Figures($"web {nth}", used[nth], stage.Nodes[nth].Process) with
+            return Figures($"web {nth}", nth, stage.Nodes[nth].Process) with
             {
                 Members = its.Sum(static it => it.Members),
-                UsPerDelivery = Each(used[nth], its.Sum(static it => it.Delivered)),
-                UsPerFrame = Each(used[nth], its.Sum(static it => it.Frames)),
+                UsPerDelivery = Each(caused[nth], its.Sum(static it => it.Delivered)),
+                UsPerFrame = Each(caused[nth], its.Sum(static it => it.Frames)),
             };
         }
 
-        ProcessFigures Figures(string name, double cpu, ServerProcess? process) => new(name, Math.Round(cpu, 2), Math.Round(cpu / seconds, 3), Each(cpu, posts), process?.Resident() / 1024);
+        ProcessFigures Figures(string name, Index nth, ServerProcess? process) =>
+            new(name, Math.Round(used[nth] / seconds, 3), Math.Round(silent[nth], 3), process?.Resident() / 1024);
 
         Task Step(string name, Task step)
         {
