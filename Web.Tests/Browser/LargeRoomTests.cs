@@ -1,3 +1,4 @@
+using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
 using static Microsoft.Playwright.Assertions;
@@ -8,7 +9,9 @@ namespace Web.Tests.Browser;
 public sealed class LargeRoomHub : DemoHub
 {
     protected override void Adjust(IServiceCollection services) =>
-        base.Adjust(services.Configure<LiveOptions>(static live => (live.WholeRoomMost, live.ShownASecond) = (1, 0)));
+        base.Adjust(services
+            .Configure<LiveOptions>(static live => (live.WholeRoomMost, live.ShownASecond) = (1, 0))
+            .Configure<RoomOptions>(static room => (room.MemberRate, room.RoomRate) = (0, 0)));
 }
 
 /// <summary>What a large room does not show live stands as a row that opens it, in both languages at both widths.</summary>
@@ -44,5 +47,44 @@ public sealed class LargeRoomTests(LargeRoomHub hub) : IClassFixture<LargeRoomHu
         await reader.At("room-gap").First.ClickAsync();
         await reader.MessageWith("first point").WaitForAsync();
         await Look.LookAsync(reader, "large-room-read");
+    }
+
+    [Fact]
+    public async Task Scrolling_back_through_tall_messages_moves_the_text_exactly_as_far_as_the_finger()
+    {
+        const string readBack = """
+            async log => {
+              const frame = () => new Promise(requestAnimationFrame)
+              const top = () => log.getBoundingClientRect().top
+              const moves = []
+              for (let step = 0; step < 40; step++) {
+                const row = [...log.querySelectorAll('[data-seq]')].find(it => it.getBoundingClientRect().bottom > top())
+                const before = row.getBoundingClientRect().top
+                log.scrollTop -= 400
+                for (let frames = 0; frames < 4; frames++) await frame()
+                moves.push(Math.round(row.getBoundingClientRect().top - before))
+              }
+              return moves
+            }
+            """;
+        await using var phone = await hub.VisitAsync("large-scroll", phone: true);
+        await phone.ReturnAsync(hub.SignIns[0]);
+        await phone.GoAsync("/summon");
+        await phone.At("summon-topic").FillAsync("Long room");
+        await phone.SummonAsync();
+        var room = phone.Page.Url.Split('/')[^1];
+        using var writer = new LeanClient(new Tally());
+        await writer.ConnectAsync(hub.Origin, (await phone.Context.CookiesAsync()).Single(static it => it.Name == "hub-session").Value, default);
+        await writer.JoinAsync(room);
+        await phone.GoAsync($"/room/{room}");
+        await phone.At("composer").WaitForAsync();
+        for (var nth = 1; nth <= 95; nth++)
+        {
+            Assert.True((await writer.PostAsync(room, $"c-{nth}", string.Join(@"\n", Enumerable.Repeat($"No. {nth}", 6)))).Ok);
+        }
+
+        await phone.MessageWith("No. 95").WaitForAsync();
+
+        Assert.All(await phone.At("room-log").EvaluateAsync<int[]>(readBack), static moved => Assert.InRange(moved, 398, 402));
     }
 }

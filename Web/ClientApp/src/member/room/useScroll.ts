@@ -62,6 +62,8 @@ export function useScroll(
     if (drawing) return
     drawing = true
     const { row, toEnd } = following.value ? { row: undefined, toEnd: 0 } : reading()
+    // Where rows go from the end, the list would be too short for a moment, and the browser would pull the place back into it.
+    if (row) below.value!.style.height = `${room + list.value!.scrollHeight}px`
     await nextTick()
     drawing = false
     const box = list.value
