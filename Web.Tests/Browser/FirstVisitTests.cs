@@ -49,4 +49,25 @@ public sealed class FirstVisitTests(DemoHub hub)
         await Expect(phone.At("now-glance")).ToHaveCountAsync(0);
         Assert.InRange(answered.Count(static path => path.StartsWith("/assets/", StringComparison.Ordinal)) + 1, 1, Files);
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_app_whose_download_breaks_off_says_so_and_starts_anew_at_a_tap_or_when_the_network_is_back(bool tap)
+    {
+        await using var phone = await DemoHub.VisitAsync(hub.Origin, "broken-off", phone: true, english: false);
+        await phone.ReturnAsync(hub.SignIns[1]);
+        var app = new TaskCompletionSource<IRoute>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await phone.Page.RouteAsync("**/assets/index-*", route => app.TrySetResult(route) ? Task.CompletedTask : route.ContinueAsync());
+        await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
+        await phone.At("now-glance").WaitForAsync();
+
+        await phone.Context.SetOfflineAsync(!tap);
+        await (await app.Task).AbortAsync();
+        await Expect(phone.At("app-stalled")).ToContainTextAsync("连不上服务器");
+        await Expect(phone.At("now-glance")).ToHaveCountAsync(0);
+
+        await (tap ? phone.At("app-stalled").GetByRole(AriaRole.Button).ClickAsync() : phone.Context.SetOfflineAsync(false));
+        await phone.At("study-feature").WaitForAsync();
+    }
 }

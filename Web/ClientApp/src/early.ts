@@ -3,12 +3,16 @@
  * other: who is signed in, what Today says, the live connection. Over a slow network all of that then arrives before the
  * app does. It must not import Vue, or it would wait for it.
  */
-import { glanceAt } from '@/member/now/glance'
+import { glanceAt, stalled } from '@/member/now/glance'
 import { prepareToday, readToday } from '@/member/now/read'
 import { getAhead } from '@/shared/api/http'
 import { pointsKey } from '@/shared/api/points'
 import type { RefusedError } from '@/shared/api/refusal'
 import { openAhead } from '@/shared/live/signalr'
+
+let started = false
+/** The app has come, and from now on says by itself what is missing. */
+export const takeOver = () => (started = true)
 
 const today = location.pathname === '/'
 const room = location.pathname.startsWith('/room/')
@@ -27,9 +31,20 @@ async function glance(): Promise<void> {
   const view = await readToday()
   const app = document.querySelector('#app:empty')
   const loaded = performance.getEntriesByName(document.scripts[0]!.src).length
+  if (!app || loaded || localStorage.getItem('hub.locale') === 'en') return
+  document.documentElement.classList.toggle('large-type', localStorage.getItem('hub.large') === '1')
   // The app takes its place.
-  if (app && !loaded && localStorage.getItem('hub.locale') !== 'en') app.append(glanceAt(view))
+  app.append(glanceAt(view))
 }
+
+/** A browser never asks twice for a script that broke off, so only a new start helps. */
+export function offerNewStart(): void {
+  const again = () => location.reload()
+  document.querySelector('#app')?.replaceChildren(stalled(again))
+  addEventListener('online', again)
+}
+
+addEventListener('load', () => started || offerNewStart())
 
 // The app asks for all of it again, and says so where something is missing.
 void Promise.allSettled([connect(), today && glance()])

@@ -1,4 +1,4 @@
-import './early'
+import { offerNewStart, takeOver } from './early'
 import { createPinia } from 'pinia'
 import { createApp } from 'vue'
 import App from '@/shared/shell/App.vue'
@@ -10,6 +10,7 @@ import '@/shared/styles/base.css'
 // After the styles, which those of the pages override.
 import { router } from './router'
 
+takeOver()
 const app = createApp(App)
 app.use(createPinia())
 const prefs = usePrefs()
@@ -18,4 +19,4 @@ void prefs.speak(prefs.locale).then(() => {
   app.use(i18n).use(router)
   sayFaults()
   app.mount('#app')
-})
+}, offerNewStart)

@@ -1,6 +1,8 @@
 import type { TodayView } from '@/shared/api/schema'
+import { UNREACHABLE } from '@/shared/api/refusal'
 import { clockOf, dayOf } from '@/shared/format/time'
 import { carried } from '@/shared/i18n/carried'
+import type commonWords from '@/shared/i18n/common.zh'
 import type studyWords from '@/member/study/words.zh'
 import type nowWords from './first.zh'
 
@@ -36,5 +38,15 @@ export function glanceAt({ now, study }: TodayView): HTMLElement {
     ...(study.pick ? [card(plain(pick), study.pick.title, study.pick.lead)] : []),
   )
   page.dataset.testid = 'now-glance'
+  return page
+}
+
+/** Takes the place of the glance when the app did not arrive: what ran a while ago must not go on looking live. */
+export function stalled(retry: () => void): HTMLElement {
+  const { act, common } = carried['i18n/first.zh.ts'] as unknown as typeof commonWords
+  const button = Object.assign(make('button', 'button', act.retry), { onclick: retry })
+  const why = Object.assign(make('p', 'quiet', UNREACHABLE.zh), { role: 'alert' })
+  const page = make('main', 'page narrow stack', make('h1', '', common.errorTitle), why, button)
+  page.dataset.testid = 'app-stalled'
   return page
 }
