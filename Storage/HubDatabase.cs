@@ -130,6 +130,9 @@ public abstract partial class HubDatabase : IAsyncDisposable
     /// <summary>A connection for reading.</summary>
     internal abstract ValueTask<Lease> ReadAsync(CancellationToken cancellation);
 
+    /// <summary>One more connection for reading, which is there even when all others are taken. For one caller at a time.</summary>
+    internal abstract ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation);
+
     /// <summary>A connection for writing; on SQLite the only one, so hold it shortly.</summary>
     internal abstract ValueTask<Lease> WriteAsync(CancellationToken cancellation);
 
@@ -183,6 +186,14 @@ public abstract partial class HubDatabase : IAsyncDisposable
     {
         var (text, values) = sql.Read();
         return FirstAsync<T>(text, values, cancellation);
+    }
+
+    /// <summary>Reads rows without queueing behind other readers: for a check that has to be on time whatever the load.</summary>
+    internal async Task<IReadOnlyList<T>> QueryAside<T>(Sql sql)
+    {
+        var (text, values) = sql.Read();
+        using var lease = await ReadAsideAsync(CancellationToken.None);
+        return (await lease.Connection.QueryAsync<T>(Dialect(text), values)).AsList();
     }
 
     /// <summary>Reads rows one after the other, where all of them would not fit into memory.</summary>

@@ -231,9 +231,10 @@ public sealed class AccountService(HubDatabase database) : IFeature
         var ended = new HashSet<string>(StringComparer.Ordinal);
         foreach (var ids in sessions.Distinct().Chunk(Chunk))
         {
-            if (await database.First<long>($"select count(*) from session where id in {ids} and expires_at > {now}") < ids.Length)
+            Sql open = $"from session where id in {ids} and expires_at > {now}";
+            if ((await database.QueryAside<long>($"select count(*) {open}"))[0] < ids.Length)
             {
-                ended.UnionWith(ids.Except((await Running(ids, now)).Keys));
+                ended.UnionWith(ids.Except(await database.QueryAside<string>($"select id {open}")));
             }
         }
 

@@ -15,6 +15,8 @@ internal sealed class PostgresDatabase : HubDatabase
 {
     public const int ConnectSeconds = 5;
     public const int CommandSeconds = 15;
+    /// <summary>After so long the server takes its locks from a process that stands still in the journal's transaction, or in one that others queue behind.</summary>
+    public const string SilenceMost = "10s";
     /// <summary>
     /// Unless the connection string names its own. Each connection plans every statement several times before it keeps the plan, and
     /// planning costs more than running: a server that answered a rush with more connections would only get slower.
@@ -34,11 +36,12 @@ internal sealed class PostgresDatabase : HubDatabase
     private const int JournalConnectSeconds = 2;
 
     private readonly NpgsqlDataSource _source;
+    private readonly NpgsqlDataSource _aside;
     private readonly NpgsqlDataSource _journal;
 
-    private PostgresDatabase(NpgsqlDataSource source, NpgsqlDataSource journal, string connectionString)
+    private PostgresDatabase(NpgsqlDataSource source, NpgsqlDataSource aside, NpgsqlDataSource journal, string connectionString)
     {
-        (_source, _journal, ConnectionString) = (source, journal, connectionString);
+        (_source, _aside, _journal, ConnectionString) = (source, aside, journal, connectionString);
         Bulk = new PostgresBulkWriter();
     }
 
@@ -72,8 +75,11 @@ internal sealed class PostgresDatabase : HubDatabase
             settings.Options = (settings.Options + " -c synchronous_commit=on").TrimStart();
             var pooled = settings.ToString();
             var source = new NpgsqlDataSourceBuilder(pooled).Build();
+            (settings.MinPoolSize, settings.MaxPoolSize) = (0, 1);
+            var aside = new NpgsqlDataSourceBuilder(settings.ToString()).Build();
+            settings.Options += $" -c idle_in_transaction_session_timeout={SilenceMost}";
             (settings.Timeout, settings.CancellationTimeout, settings.Pooling) = (JournalConnectSeconds, -1, false);
-            return new PostgresDatabase(source, new NpgsqlDataSourceBuilder(settings.ToString()).Build(), pooled);
+            return new PostgresDatabase(source, aside, new NpgsqlDataSourceBuilder(settings.ToString()).Build(), pooled);
         }
         catch (Exception error) when (error is ArgumentException or FormatException)
         {
@@ -84,11 +90,15 @@ internal sealed class PostgresDatabase : HubDatabase
     public override async ValueTask DisposeAsync()
     {
         await _journal.DisposeAsync();
+        await _aside.DisposeAsync();
         await _source.DisposeAsync();
     }
 
     internal override async ValueTask<Lease> ReadAsync(CancellationToken cancellation) =>
         new(await _source.OpenConnectionAsync(cancellation), GiveBack);
+
+    internal override async ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation) =>
+        new(await _aside.OpenConnectionAsync(cancellation), GiveBack);
 
     internal override ValueTask<Lease> WriteAsync(CancellationToken cancellation) => ReadAsync(cancellation);
 

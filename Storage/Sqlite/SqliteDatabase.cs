@@ -118,7 +118,7 @@ internal sealed class SqliteDatabase : HubDatabase
         await _reading.WaitAsync(cancellation);
         try
         {
-            return new Lease(_readers.TryPop(out var open) ? open : Open(new ReadConnection(Settings(_folder, SqliteOpenMode.ReadOnly), Dialect), ReaderSettings), GiveBackReader);
+            return new Lease(TakeReader(), GiveBackReader);
         }
         catch
         {
@@ -126,6 +126,8 @@ internal sealed class SqliteDatabase : HubDatabase
             throw;
         }
     }
+
+    internal override ValueTask<Lease> ReadAsideAsync(CancellationToken cancellation) => new(new Lease(TakeReader(), reader => _readers.Push((ReadConnection)reader)));
 
     internal override async ValueTask<Lease> WriteAsync(CancellationToken cancellation)
     {
@@ -155,6 +157,8 @@ internal sealed class SqliteDatabase : HubDatabase
         error is SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT };
 
     private void GiveBackWriter(DbConnection connection) => _writing.Release();
+
+    private SqliteConnection TakeReader() => _readers.TryPop(out var open) ? open : Open(new ReadConnection(Settings(_folder, SqliteOpenMode.ReadOnly), Dialect), ReaderSettings);
 
     private void GiveBackReader(DbConnection connection)
     {

@@ -2,8 +2,12 @@ using System.Diagnostics;
 using System.Net.WebSockets;
 using Dapper;
 using Grains.Accounts;
+using Grains.Gateways;
 using Microsoft.Extensions.DependencyInjection;
+using Orleans;
 using Storage;
+using Storage.Postgres;
+using Storage.Sqlite;
 using Web.Live.Connections;
 using Web.Live.Sockets;
 using Web.Tests.Live;
@@ -42,6 +46,36 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    public async Task S3_an_ended_session_is_closed_although_the_silo_stands_still_and_every_database_connection_is_taken()
+    {
+        var silo = new StandingSilo();
+        var hub = new HubServer { Adjust = services => services.AddSingleton<IOutgoingGrainCallFilter>(silo) };
+        await hub.InitializeAsync();
+        var (database, taken) = (hub.Services.GetRequiredService<HubDatabase>(), new List<Lease>());
+        try
+        {
+            await using var client = await RoomClient.EnterAsync(hub, Tenant.Member, await hub.OpenAsync());
+            await silo.StandAsync();
+            while (taken.Count < (database.Product == "sqlite" ? SqliteDatabase.Readers : PostgresDatabase.PoolSize))
+            {
+                taken.Add(await database.ReadAsync(default));
+            }
+
+            await using var elsewhere = await HubDatabase.OpenAsIsAsync(hub.Storage);
+            await elsewhere.Execute($"delete from session");
+
+            Assert.Equal("signed-out", (await client.EventAsync("bye").WaitAsync(ClosedMost)).GetProperty("code").GetString());
+        }
+        finally
+        {
+            taken.ForEach(static lease => lease.Dispose());
+            silo.Wake();
+            await hub.DisposeAsync();
+        }
+    }
+
+    [Fact]
     public async Task A_socket_whose_session_ended_before_its_handshake_is_not_served()
     {
         using var caller = await server.SignInAsync(Tenant.Spare);
@@ -65,4 +99,27 @@ public sealed class SessionTests(HubServer server) : IClassFixture<HubServer>
     private Task<int> EndAsync(string token) => server.Services.GetRequiredService<HubDatabase>().WriteAsync(
         (connection, transaction) => connection.ExecuteAsync("delete from session where id = @Id", new { Id = SessionToken.IdOf(token) }, transaction),
         CancellationToken.None);
+
+    /// <summary>Holds back a web node's calls to the directory, which it makes every second.</summary>
+    private sealed class StandingSilo : IOutgoingGrainCallFilter
+    {
+        private readonly TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private volatile TaskCompletionSource? _called;
+
+        /// <summary>Ends when a call hangs.</summary>
+        public Task StandAsync() => (_called = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+
+        public void Wake() => _woken.SetResult();
+
+        public async Task Invoke(IOutgoingGrainCallContext context)
+        {
+            if (_called is { } called && context is { Grain: IGatewayDirectoryGrain, MethodName: nameof(IGatewayDirectoryGrain.Register) })
+            {
+                called.TrySetResult();
+                await _woken.Task;
+            }
+
+            await context.Invoke();
+        }
+    }
 }

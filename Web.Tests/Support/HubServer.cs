@@ -47,6 +47,9 @@ public class HubServer : IAsyncLifetime
     /// <summary>Brings the hub's data instead of the tenant: given the data folder, it answers the PostgreSQL database, or null for SQLite.</summary>
     public Func<string, Task<string?>>? Restore { get; init; }
 
+    /// <summary>Adds to the hub's services.</summary>
+    public Action<IServiceCollection>? Adjust { get; init; }
+
     public IServiceProvider Services => _app!.Services;
 
     public IGrainFactory GrainFactory => Services.GetRequiredService<IGrainFactory>();
@@ -96,6 +99,7 @@ public class HubServer : IAsyncLifetime
             builder, new RunSettings(IPAddress.Loopback, 0, Storage.Data, _postgres, Demo: false, Roles.Both, LogLevel.Trace, ClusterSettings.None), _database, default);
         builder.Services.AddHubWeb(Settings);
         builder.Services.Configure<PasswordHasherOptions>(QuickHash.Use);
+        Adjust?.Invoke(builder.Services);
         _app = builder.Build();
         _app.UseHubWeb();
         _app.MapHubWeb();

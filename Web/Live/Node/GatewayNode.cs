@@ -41,7 +41,7 @@ public sealed partial class GatewayNode(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         using var timer = new PeriodicTimer(Turn, time);
-        var (slow, reading, below) = (Task.CompletedTask, Task.CompletedTask, Task.CompletedTask);
+        var (slow, checking, reading, below) = (Task.CompletedTask, Task.CompletedTask, Task.CompletedTask, Task.CompletedTask);
         for (var turn = 0L; ; turn++)
         {
             pace.Adjust(Environment.CpuUsage.TotalTime);
@@ -52,6 +52,8 @@ public sealed partial class GatewayNode(
             if (turn % TurnsASecond == 0)
             {
                 Try("beat", sockets.Beat);
+                // By itself: the other duties call grains, and an ended session must not wait for a silo.
+                checking = checking.IsCompleted ? Try("sessions", sessions.Check) : checking;
                 // A duty that hangs must not be started over and over, nor hold up the sweep.
                 slow = slow.IsCompleted ? Duties(turn % TurnsARenewal == 0) : slow;
                 _ = Try("readers", () => readers.Report());
@@ -87,7 +89,6 @@ public sealed partial class GatewayNode(
 
     private async Task Duties(bool renewal)
     {
-        await Try("sessions", sessions.Check);
         await Try("online", () => online.Report(renewal));
         await Try("relays", relays.Sweep);
         await Try("figures", figures.Report);
