@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Inbox;
@@ -12,7 +13,31 @@ namespace Grains.Tests.Inbox;
 
 public sealed class SqliteInboxTests(SqliteGrains hub) : InboxSuite(hub), IClassFixture<SqliteGrains>;
 
-public sealed class PostgresInboxTests(PostgresGrains hub) : InboxSuite(hub), IClassFixture<PostgresGrains>;
+public sealed class PostgresInboxTests(PostgresGrains hub) : InboxSuite(hub), IClassFixture<PostgresGrains>
+{
+    private readonly InboxService _inbox = hub.Services.GetRequiredService<InboxService>();
+
+    [Fact]
+    public async Task Two_thousand_pages_that_report_a_summons_at_once_cost_few_queries()
+    {
+        using var rush = new Activity("rush").Start();
+        var queries = 0;
+        using var listener = new ActivityListener
+        {
+            ShouldListenTo = static source => source.Name == "Npgsql",
+            Sample = (ref options) =>
+            {
+                Interlocked.Add(ref queries, options.Parent.TraceId == rush.TraceId ? 1 : 0);
+                return ActivitySamplingResult.None;
+            },
+        };
+        ActivitySource.AddActivityListener(listener);
+
+        await Task.WhenAll(Enumerable.Range(0, 2_000).Select(nth => _inbox.Read($"m-{nth}", "g-summoned")));
+
+        Assert.InRange(queries, 1, 200);
+    }
+}
 
 /// <summary>Whom a summons puts a line into the inbox, and how it is read.</summary>
 public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime

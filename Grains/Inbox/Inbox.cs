@@ -126,6 +126,14 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, I
     private const int NamesMost = 200;
     private const int DayMinutes = 24 * 60;
 
+    /// <summary>After a summons thousands ask within seconds, and a query each would keep every other reader waiting.</summary>
+    private readonly GatheredReads<Unread[]> _unread = new(async members => (await database.Query<Unread>($"""
+        select member, place, min(at) as since from inbox where member in {members.ToArray()} and read_at is null group by member, place
+        """)).GroupBy(static it => it.Member).ToDictionary(static it => it.Key, static it => it.ToArray()))
+    {
+        Patience = TimeSpan.FromMilliseconds(10),
+    };
+
     public async Task<Reached> Reached(GatheringCharter gathering, Actor officer, int expected, CancellationToken cancellation)
     {
         string[] ways = await hold.IsOn() ? [] : [.. channels.Where(static channel => channel.IsOn).Select(static channel => channel.Way.ToString())];
@@ -195,10 +203,13 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, I
     /// <param name="until">What came later was not yet there to be seen; null: now.</param>
     public async Task<Refusal?> Read(string member, string place, DateTimeOffset? until = null)
     {
-        Sql unread = $"member = {member} and place = {place} and read_at is null and at <= {until ?? clock.Now()}";
+        var seen = until ?? clock.Now();
         // Pages say so whenever they are opened, and mostly nothing waits there.
-        return await database.First<string>($"select member from inbox where {unread}") is null ? null : await commands.Run(new Changes()
-            .May($"update inbox set read_at = {clock.Now()}, turn_at = next_at, next_at = null where {unread}")
+        return !Array.Exists(await _unread.OfAsync(member) ?? [], it => it.Place == place && it.Since <= seen) ? null : await commands.Run(new Changes()
+            .May($"update inbox set read_at = {clock.Now()}, turn_at = next_at, next_at = null where member = {member} and place = {place} and read_at is null and at <= {seen}")
             .Tell(member, NoticeKinds.Inbox, place));
     }
+
+    [method: ExplicitConstructor]
+    private sealed record Unread(string Member, string Place, DateTimeOffset Since);
 }
