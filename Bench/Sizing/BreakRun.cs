@@ -7,30 +7,31 @@ using Storage;
 namespace Bench.Sizing;
 
 /// <summary>Plays the lunch break of <c>noon</c> on processes that can be measured apart.</summary>
-internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink uplink, CancellationToken cancellation)
+internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink uplink, StatementProfile? profile, CancellationToken cancellation)
 {
     private const double Mega = 1024 * 1024;
     private const int Parts = 10;
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(3), Idling = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
 
-    public static async Task<MeasuredBreak> MeasureAsync(int members, int seconds, bool fits, string hub, CancellationToken cancellation)
+    /// <param name="statements">How many of the costliest to list. Counting them takes PostgreSQL some time of its own.</param>
+    public static async Task<MeasuredBreak> MeasureAsync(int members, TimeSpan length, string hub, int statements, CancellationToken cancellation)
     {
-        AnsiConsole.WriteLine($"{DateTime.Now:T}  a break of {members} members in {seconds} s: setting up");
+        AnsiConsole.WriteLine($"{DateTime.Now:T}  a break of {members} members in {length.TotalSeconds} s: setting up");
         await using var stage = await ClusterStage.SetAsync(hub, ["silo", "web"], new Dictionary<string, string> { ["Live__ConnectionsPerAddress"] = "0" });
+        var profile = statements > 0 ? await StatementProfile.PrepareAsync(stage, statements) : null;
         await using var database = await HubDatabase.OpenAsync(stage.Storage, cancellation);
         using var uplink = new Uplink();
-        return await new BreakRun(stage, database, uplink, cancellation).PlayAsync(members, TimeSpan.FromSeconds(seconds), fits);
+        return await new BreakRun(stage, database, uplink, profile, cancellation).PlayAsync(members, length);
     }
 
-    private async Task<MeasuredBreak> PlayAsync(int members, TimeSpan length, bool fits)
+    private async Task<MeasuredBreak> PlayAsync(int members, TimeSpan length)
     {
         var canteen = await Canteen.SetAsync(database, members, cancellation);
         await stage.AnalyseAsync(cancellation);
         await stage.StartAsync();
         await canteen.MorningAsync(stage.UrlOf(0), uplink);
         await Task.Delay(Settling, cancellation);
-        var morning = await ReadAsync();
-        await Task.Delay(Idling, cancellation);
+        await (profile?.BeginAsync() ?? Task.CompletedTask);
         List<Reading> readings = [await ReadAsync()];
 
         AnsiConsole.WriteLine($"{DateTime.Now:T}  at lunch");
@@ -45,15 +46,15 @@ internal sealed class BreakRun(ClusterStage stage, HubDatabase database, Uplink 
 
         await playing;
         readings.Add(await ReadAsync());
+        await (profile?.ShowAsync(phones.Length) ?? Task.CompletedTask);
         Array.ForEach(phones, static phone => phone.Dispose());
         var people = await database.First<long>($"select count(*) from member", cancellation);
         return new MeasuredBreak(
-            phones.Length, (int)length.TotalSeconds, fits,
-            Each(flow => readings[0].RateSince(morning, flow)),
+            phones.Length,
             Each(flow => readings[^1].Totals[flow] - readings[0].Totals[flow]),
             Each(flow => readings.Skip(1).Zip(readings, (now, before) => now.RateSince(before, flow)).Max()),
             new() { [Tier.Web] = stage.Nodes[1].Process.PeakResident() / 1024, [Tier.Silo] = stage.Nodes[0].Process.PeakResident() / 1024 },
-            Math.Round(morning.Totals[Flow.DatabaseGrowth] * 1024 / people, 1), lunch.Pages().Values.Select(static it => it.P95Ms).DefaultIfEmpty().Max(),
+            Math.Round(readings[0].Totals[Flow.DatabaseGrowth] * 1024 / people, 1), lunch.Pages().Values.Select(static it => it.P95Ms).DefaultIfEmpty().Max(),
             lunch.Failed + phones.Count(static it => it.Missed > 0));
     }
 

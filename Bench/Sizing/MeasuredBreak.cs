@@ -7,13 +7,10 @@ internal enum Flow { WebCpu, SiloCpu, DatabaseCpu, ToPhones, FromPhones, Databas
 internal enum Tier { Web, Silo }
 
 /// <summary>One lunch break on a web node, a silo and PostgreSQL, as it was measured.</summary>
-/// <param name="Fits">The model is fitted to it. The others check the model.</param>
-/// <param name="Idle">A second of the hub before the break.</param>
 /// <param name="Used">The whole break.</param>
 /// <param name="Busiest">A second in the tenth of the break that used most.</param>
 /// <param name="MemoryMb">Peak resident memory.</param>
 /// <param name="StoredKb">The database before the break, for each person in it.</param>
 /// <param name="Failed">Members for whom a call failed, or who missed something in the room.</param>
 internal sealed record MeasuredBreak(
-    int Members, int Seconds, bool Fits, Dictionary<Flow, double> Idle, Dictionary<Flow, double> Used, Dictionary<Flow, double> Busiest, Dictionary<Tier, double> MemoryMb,
-    double StoredKb, int PageP95Ms, int Failed);
+    int Members, Dictionary<Flow, double> Used, Dictionary<Flow, double> Busiest, Dictionary<Tier, double> MemoryMb, double StoredKb, int PageP95Ms, int Failed);
