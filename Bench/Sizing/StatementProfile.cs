@@ -28,7 +28,7 @@ internal sealed partial class StatementProfile(string database, int most)
     public async Task ShowAsync(int members)
     {
         await using var source = NpgsqlDataSource.Create(database);
-        await using var command = source.CreateCommand($"""
+        await using var command = source.CreateCommand("""
             select calls, plans, total_plan_time, total_exec_time, query from pg_stat_statements
             union all select cast(sum(calls) as bigint), cast(sum(plans) as bigint), sum(total_plan_time), sum(total_exec_time), 'all' from pg_stat_statements
             """);

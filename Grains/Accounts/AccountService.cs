@@ -231,10 +231,11 @@ public sealed class AccountService(HubDatabase database) : IFeature
         var ended = new HashSet<string>(StringComparer.Ordinal);
         foreach (var ids in sessions.Distinct().Chunk(Chunk))
         {
-            Sql open = $"from session where id in {ids} and expires_at > {now}";
-            if ((await database.QueryAside<long>($"select count(*) {open}"))[0] < ids.Length)
+            Sql open = $"select id from session where id in {ids} and expires_at > {now}";
+            Sql count = $"select count(*) from ({open}) running";
+            if ((await database.QueryAside<long>(count))[0] < ids.Length)
             {
-                ended.UnionWith(ids.Except(await database.QueryAside<string>($"select id {open}")));
+                ended.UnionWith(ids.Except(await database.QueryAside<string>(open)));
             }
         }
 

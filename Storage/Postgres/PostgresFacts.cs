@@ -11,7 +11,7 @@ internal sealed class PostgresFacts(PostgresDatabase database, NpgsqlConnection 
     /// Taken before anything whose order counts over all processes: changes of relations and the audit's chain. The
     /// lock's number is this program's own; it ends with the transaction.
     /// </summary>
-    internal const string OrderSql = $"select set_config('idle_in_transaction_session_timeout', '{PostgresDatabase.SilenceMost}', true), pg_advisory_xact_lock(7110010)";
+    internal const string OrderSql = "select set_config('idle_in_transaction_session_timeout', '" + PostgresDatabase.SilenceMost + "', true), pg_advisory_xact_lock(7110010)";
 
     private readonly Dictionary<RowStatement, PostgresColumns> _known = [];
     private readonly List<PostgresColumns> _rows = [];
