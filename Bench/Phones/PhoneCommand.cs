@@ -8,7 +8,7 @@ namespace Bench.Phones;
 /// <summary>A first visit over one network: the medians of its runs, in milliseconds.</summary>
 /// <param name="ReadableMs">From the address until the running gathering and today's reading can be read.</param>
 /// <param name="TodayMs">Until the app has drawn them, with seats and buttons.</param>
-/// <param name="TodayKb">Kilobytes downloaded by then, headers included.</param>
+/// <param name="TodayKb">How many kilobytes were downloaded up to that point, including headers.</param>
 /// <param name="WholeTodayMs">To the group's chat below them, which comes last.</param>
 /// <param name="RoomMs">From the tap to the room's messages, for a member who has read Today for a moment.</param>
 /// <param name="RoomAtOnceMs">The same for one who taps the instant the card is there.</param>
