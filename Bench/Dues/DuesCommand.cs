@@ -6,6 +6,7 @@ using Grains.Funds;
 using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
+using Grains.Tables;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using static Testing.DuesScene;
@@ -70,8 +71,8 @@ internal static class DuesCommand
             null, null, null, false)).ToList();
         await new RosterWriter(database, new FakeClock()).ImportAsync(RosterPlan.Empty with { Members = people });
 
-        var file = RosterTable.Of(string.Join('\n', people.Take(Company).Select(static it => $"{it.Number},5000,2026-06").Prepend("登记号码,基数,起始月份")));
-        var import = await TimeAsync(async () => Done((await bases.Import(officer, (await bases.People(officer, books))!, file.Rows, write: true)).Item1));
+        var file = TableFile.Of(string.Join('\n', people.Take(Company).Select(static it => $"{it.Number},5000,2026-06").Prepend("登记号码,基数,起始月份")));
+        var import = await TimeAsync(async () => Done((await bases.Import(officer, (await bases.People(officer, books))!, file, write: true)).Item1));
         await Parallel.ForEachAsync(people.Take(Company), new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (it, _) =>
             Done(await scene.Dues.TakeCash(officer, it.Id, new(NewId(), June, PayingCrowd.Fen))));
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Text;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
@@ -60,19 +61,19 @@ public static class Targets
 
     private static void Roster(byte[] bytes)
     {
-        string text;
+        TableFile file;
         try
         {
-            (text, _) = RosterText.Decode(bytes);
+            file = TableFile.Open(new MemoryStream(bytes));
         }
-        catch (FormatException)
+        catch (TableException)
         {
             return;
         }
 
         var (nodes, members) = (0, 0);
         var options = new RosterOptions(110_108, new DateOnly(2026, 1, 1), () => $"b-{++nodes}", () => $"m-{++members}");
-        var verdict = RosterCheck.Run(text, RosterBook.Empty, options);
+        var verdict = RosterCheck.Run(file, RosterBook.Empty, options);
         if (verdict.Plan is not null && verdict.Problems.Count > 0)
         {
             throw new InvalidOperationException("A roster with problems has a plan.");

@@ -1,7 +1,9 @@
 using Grains.Desks;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Tasks;
+using Storage;
 
 namespace Grains.Tests.Assessments;
 
@@ -131,7 +133,24 @@ public abstract partial class AssessmentSuite
         Assert.Equal(["讲党课"], (await MeasuresAsync(book.Id, _neighbour)).Select(static it => it.Title));
 
         async Task<TaskImport> ImportAsync(string[][] rows) =>
-            (await Get<TaskSheet>().Import(_above, book, NewId, rows.Select(static (cells, nth) => new RosterRow(nth + 1, cells)))).Result!;
+            (await Get<TaskSheet>().Import(_above, book, NewId, TableFile.Of(string.Join('\n', rows.Select(static it => string.Join(',', it)))))).Result!;
+    }
+
+    [Fact]
+    public async Task An_offices_own_list_keeps_its_unit_the_end_of_its_month_and_its_punctuation()
+    {
+        var book = (await Get<TaskQueries>().Book(await BookAsync()))!;
+        await Get<HubDatabase>().Execute($"update node set name = '总部机关党委' where id = {_branch.Id}");
+        var sheet = Get<TaskSheet>();
+        Assert.Equal(1, (await sheet.Import(_above, book, null, OfficeFiles.Open("21"), write: false)).Result!.Preview.Sheets[0].Records);
+        Assert.Empty(await MeasuresAsync(book.Id, _above));
+
+        Assert.Equal(1, (await sheet.Import(_above, book, NewId, OfficeFiles.Open("21"))).Result!.Added);
+        var measure = Assert.Single(await MeasuresAsync(book.Id, _above));
+        Assert.Equal(("每季度研讨一次，形成纪要（附名单）；按时报送", _branch.Id, new DateOnly(2027, 12, 31)), (measure.Title, measure.Lead.Node, measure.Deadline));
+
+        var other = TableFile.Of("工作领域,重点任务,具体措施,承办支部,责任人,完成时限\n组织,生活,讲党课,乙党支部,王芳,2027年底\n");
+        Assert.Equal("post", Assert.Single((await sheet.Import(_above, book, NewId, other)).Result!.Problems).Field);
     }
 
     /// <summary>Led by the branch's secretary, and due in two weeks.</summary>

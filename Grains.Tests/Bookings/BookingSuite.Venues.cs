@@ -3,8 +3,8 @@ using System.Text.Json;
 using Grains.Activities;
 using Grains.Commands;
 using Grains.Desks;
-using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Venues;
 using Storage;
 
@@ -147,15 +147,30 @@ public abstract partial class BookingSuite
         Assert.Equal(Rulebook.VenueSystem, VenueSheet.Ask(_keeper, _committee.Id, null));
         string[] lines = [.. Enumerable.Range(0, 440).Select(static nth => FormattableString.Invariant($"中关村街道第{nth}党群服务中心,海淀大街{nth}号,{116.41024449 + (nth * 0.00037)},39.91640428,中心"))];
         Assert.EndsWith("Lines to check: 3.", (await ImportAsync(lines[0], "没有坐标,某处,,,")).Refusal!.En, StringComparison.Ordinal);
-        Assert.Equal(new VenuesImported(1, 0), (await ImportAsync(lines[0])).Done);
-        Assert.Equal(new VenuesImported(439, 1), (await ImportAsync(lines)).Done);
+        Assert.True((await ImportAsync(lines[0])).Done is { Added: 1, Changed: 0 });
+        Assert.True((await ImportAsync(lines)).Done is { Added: 439, Changed: 1 });
 
         var list = await Get<VenueQueries>().List(_member);
         Assert.Equal((440, 39.915, 116.404), (list.Ids.Length, list.Latitudes[0], list.Longitudes[0]));
         Assert.InRange(JsonSerializer.SerializeToUtf8Bytes(list, Unescaped).Length, 0, 40_000);
 
         Task<(Refusal? Refusal, VenuesImported? Done)> ImportAsync(params string[] rows) => Get<VenueSheet>().Import(
-            _keeper, NewId, _committee.Id, CoordinateSystem.Gcj02, RosterTable.Of($"名称,地址,经度,纬度,类型\n{string.Join('\n', rows)}").Rows);
+            _keeper, NewId, _committee.Id, CoordinateSystem.Gcj02, TableFile.Of($"名称,地址,经度,纬度,类型\n{string.Join('\n', rows)}"));
+    }
+
+    [Fact]
+    public async Task An_offices_own_list_of_venues_keeps_kind_phone_and_seats()
+    {
+        var (sheet, queries) = (Get<VenueSheet>(), Get<VenueQueries>());
+        Assert.Equal(1, (await sheet.Import(_keeper, null, _committee.Id, CoordinateSystem.Wgs84, OfficeFiles.Open("22"), write: false)).Done!.Added);
+        Assert.Empty(await queries.Read($"v.node = {_committee.Id}"));
+
+        var other = TableFile.Of("党建阵地一览表\n序号,场地名称,详细地址,东经,北纬,可容纳人数,联系方式,面积\n1,河畔驿站,示例路 2 号（东门）,116.31,39.98,30人,无,80\n合计,1个");
+        Assert.Null((await sheet.Import(_keeper, NewId, _committee.Id, CoordinateSystem.Wgs84, OfficeFiles.Open("22"))).Refusal);
+        Assert.Null((await sheet.Import(_keeper, NewId, _committee.Id, CoordinateSystem.Wgs84, other)).Refusal);
+        Assert.Equal(
+            [(VenueKind.Station, "示例路 2 号（东门）", "", 30), (VenueKind.Centre, "示例路 1 号", "010-55550001", 120)],
+            (await queries.Read($"v.node = {_committee.Id}")).Select(static it => (it.Plan.Kind, it.Plan.Address, it.Plan.Phone, it.Plan.Seats)).OrderBy(static it => it.Seats));
     }
 
     private static JsonSerializerOptions Unescaped { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };

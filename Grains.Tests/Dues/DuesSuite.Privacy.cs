@@ -6,6 +6,7 @@ using Grains.Members;
 using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Time;
 using static Testing.DuesScene;
 
@@ -374,7 +375,7 @@ public abstract partial class DuesSuite
         await (hasColleague ? Task.CompletedTask : ChangeAsync(Committee.Finance, Committee.Id, Category.Guest));
         Done(await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
         Assert.Equal(Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
-        var file = RosterTable.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06").Rows;
+        var file = TableFile.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
         Assert.Equal(Rulebook.DuesOwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);
 
         var request = await AskAsync(officer, new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00));

@@ -7,6 +7,7 @@ using Grains.Organisation.Tree;
 using Grains.Payments;
 using Grains.Retention;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Tests.Relations;
 using Grains.Tests.Transfers;
 using Grains.Time;
@@ -241,7 +242,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         async Task<BaseImport> ImportAsync(string csv, bool write = true)
         {
             var bases = _scene.Get<BaseService>();
-            return (await bases.Import(Committee.Finance, (await bases.People(Committee.Finance, Committee.Id))!, RosterTable.Of(csv).Rows, write)).Item2!;
+            return (await bases.Import(Committee.Finance, (await bases.People(Committee.Finance, Committee.Id))!, TableFile.Of(csv), write)).Item2!;
         }
     }
 

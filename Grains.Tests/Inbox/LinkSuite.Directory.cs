@@ -2,8 +2,9 @@ using Grains.Accounts;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Staff;
-using Grains.Time;
+using Grains.Tables;
 using Grains.Tests.Storage;
+using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -89,6 +90,29 @@ public abstract partial class LinkSuite
         Assert.Equal(found, await WhoAsync(new OutsidePerson("wf"), Provider.WeCom));
 
         async Task<string?> NumberAsync(string member) => (await Links.StaffNumberOf(member, Scene.None)).Text;
+    }
+
+    [Fact]
+    public async Task A_personnel_export_is_read_with_its_states_and_lost_zeros_make_nobody_leave()
+    {
+        foreach (var (person, name, nth) in (await StaffAsync(4)).Zip(["祁望川", "闻人夏", "岑溪", "古丽娜·艾山"], [1, 2, 3, 4]))
+        {
+            await hub.Database.Execute($"update member set name = {name}, staff_number = {$"00120{nth}"} where id = {person.Id}");
+        }
+
+        Assert.Equal(1, (await RunAsync(Text("19"))).Gone);
+        await RunAsync(Text("20"));
+        var cut = await RunAsync(Text("20"));
+        Assert.Equal((RunState.Done, 0, 0, 4), (cut.State, cut.Gone, await CountAsync(), cut.Reading!.Notes.Single(static it => it.Kind == "zeros").Count));
+
+        // 1201 is somebody else.
+        var run = await RunAsync("员工名册\n员工编号,员工姓名,人事标记\n1201,乔木,在职\n001202,闻人夏,已禁用\n001203,岑溪,辞职\n001204,古丽娜,长病\n9,甲乙,在岗\n制表：沈砚");
+        Assert.Equal(3, run.Gone);
+        Assert.Contains("长病", Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh, StringComparison.Ordinal);
+        Assert.DoesNotMatch("岑溪|沈砚", System.Text.RegularExpressions.Regex.Unescape(run.Stored!));
+        Assert.Equal("rounded", (await RunAsync("工号\n1.2E+11\n")).Reading!.Problems[0].Kind);
+
+        static string Text(string file) => TableText.Decode(File.ReadAllBytes(OfficeFiles.PathOf(file))).Text;
     }
 
     [Fact]

@@ -6,7 +6,7 @@ namespace Grains.Tests.Organisation;
 /// <summary>Checks rosters with counted ids and a fixed day.</summary>
 internal static class RosterBench
 {
-    public const string Headings = "组织路径,姓名,类别,手机,入党日期,登记号码,组织关系,职务\n";
+    public const string Headings = "组织路径,姓名,类别,手机,入党日期,登记号码,组织关系,党内职务\n";
     public const string Place = "示例集团党委/总部党委/研发党支部";
     public static readonly DateOnly Today = new(2026, 7, 1);
 

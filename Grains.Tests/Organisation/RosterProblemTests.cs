@@ -13,9 +13,7 @@ public class RosterProblemTests
     {
         { "width", Other().TrimEnd('\n') + ",多余\n" },
         { "blank", Other(name: "") },
-        { "blank", Other(path: " ") },
-        { "blank", Other(category: "") },
-        { "blank", Other(joined: "") },
+        { "blank", Other() + Other(path: " ", name: "赵六") },
         { "hidden-sign", Other(name: "李\u0007四") },
         { "hidden-sign", Other(name: "李\u202E四") },
         { "too-long", Other(name: new string('李', 51)) },
@@ -33,12 +31,12 @@ public class RosterProblemTests
         { "date-not-member", Other(category: "入党积极分子") },
         { "number-shape", Other(number: Good[..18]) },
         { "number-check", Other(number: Swap(Good, 16)) },
-        { "number-month", Other(joined: "2016-08-01", number: Good) },
+        { "number-month", Other(number: RegistrationNumber.Mint(110108, 1900, 7, 4)) },
         { "number-twice", Other(number: Good) + Other(name: "赵六", phone: "", number: Good) },
         { "number-taken", Other(number: RegistrationNumber.Mint(110108, 2016, 7, 1)) },
         { "person-twice", Row() },
         { "person-twice", Other(phone: "") + Other(phone: "") },
-        { "person-known", Other(name: "钱七", phone: "13900000000") },
+        { "person-known", Other(name: "钱七", phone: "13900000000", number: Good) },
         { "person-there", Other(path: "示例集团党委/老党支部", name: "钱七", phone: "") },
         { "path", Other(path: "示例集团党委//研发党支部") },
         { "path-kind", Other(path: "示例集团党委/研发部") },
@@ -59,19 +57,22 @@ public class RosterProblemTests
         var book = RosterBook.Empty with
         {
             Numbers = new HashSet<string> { RegistrationNumber.Mint(110108, 2016, 7, 1) },
-            People = new HashSet<string> { RosterBook.PersonKey("钱七", "13900000000"), RosterBook.PersonKey("钱七", "b-old", "2016-07-01") },
+            People = [Namesake("13900000000"), Namesake("13900000001")],
             Nodes = [new("b-r", null, NodeKind.Committee, "示例集团党委", "/b-r/"), new("b-old", "b-r", NodeKind.Branch, "老党支部", "/b-r/b-old/")],
         };
         var verdict = Check(Headings + Row() + rows, book);
         var problem = Assert.Single(verdict.Problems);
         Assert.Equal((kind, 2 + rows.AsSpan().TrimEnd('\n').Count('\n') + 1), (problem.Kind, problem.Line));
         Assert.Null(verdict.Plan);
+
+        static RosterPerson Namesake(string phone) => new(
+            new Actor($"m-{phone}", "钱七", Category.Full, Relation.Registered, "b-old", "/b-r/b-old/", []), phone, phone, new DateOnly(2016, 7, 1));
     }
 
     [Theory]
     [InlineData("", "headings")]
     [InlineData("一,二\n三,四\n", "headings")]
-    [InlineData("组织路径,姓名\n", "column-missing")]
+    [InlineData("组织路径,类别\n", "column-missing")]
     [InlineData("组织路径,姓名,类别,姓名\n", "column-doubled")]
     [InlineData("组织路径,姓名,类别\n", "empty")]
     public void A_sheet_that_is_no_roster_is_refused(string text, string kind) =>
@@ -102,8 +103,8 @@ public class RosterProblemTests
     public void Sentences_repeat_no_personal_datum()
     {
         var problem = Assert.Single(Check(Headings + Row(phone: "1380000000")).Problems);
-        Assert.Equal("第 2 行：电话号码格式不对", problem.Sentence(chinese: true));
-        Assert.Equal("line 2: the phone number is malformed", problem.Sentence(chinese: false));
+        Assert.Equal("第 2 行：手机号少一位", problem.Sentence(chinese: true));
+        Assert.Equal("line 2: the mobile number lacks a digit", problem.Sentence(chinese: false));
     }
 
     private static string Other(

@@ -1,6 +1,8 @@
 using System.Text;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
+using Grains.Tables.Formats;
 using static Grains.Tests.Organisation.RosterBench;
 
 namespace Grains.Tests.Organisation;
@@ -21,7 +23,7 @@ public class RosterReadingTests
     [MemberData(nameof(Encodings))]
     public void Every_encoding_of_an_office_gives_the_same_text(string encoding, byte[] bytes)
     {
-        var (text, found) = RosterText.Decode(bytes);
+        var (text, found) = TableText.Decode(bytes);
         Assert.Equal(encoding, found);
         Assert.Equal(Text, text);
     }
@@ -34,26 +36,26 @@ public class RosterReadingTests
     public void Gb18030_is_told_by_its_golden_bytes()
     {
         // 姓名 and the four-byte 㐀.
-        Assert.Equal(("姓名㐀", "GB18030"), RosterText.Decode([0xD0, 0xD5, 0xC3, 0xFB, 0x81, 0x39, 0xEE, 0x39]));
+        Assert.Equal(("姓名㐀", "GB18030"), TableText.Decode([0xD0, 0xD5, 0xC3, 0xFB, 0x81, 0x39, 0xEE, 0x39]));
     }
 
     [Theory]
     [InlineData(new byte[] { 0x50, 0x4B, 3, 4, 0 })]
     [InlineData(new byte[] { 0xFF, 0x20, 0x80 })]
     public void What_is_no_text_is_refused(byte[] bytes) =>
-        Assert.Throws<FormatException>(() => RosterText.Decode(bytes));
+        Assert.Throws<TableException>(() => TableText.Decode(bytes));
 
     [Theory]
     [InlineData("a,b;c,d", ',')]
     [InlineData("a;b;c", ';')]
     [InlineData("a\tb\tc", '\t')]
     public void The_separator_is_the_commonest_of_the_first_lines(string text, char expected) =>
-        Assert.Equal(expected, RosterSheet.Separator(text));
+        Assert.Equal(expected, DelimitedText.Separator(text));
 
     [Fact]
     public void Quotes_hold_separators_quotes_and_line_ends_and_lines_are_counted()
     {
-        var rows = RosterSheet.Read("a,\"b,\"\"c\"\"\r\nd\"\r\n\r\n\"e\",f", ',').ToList();
+        var rows = DelimitedText.Read("a,\"b,\"\"c\"\"\r\nd\"\r\n\r\n\"e\",f", ',').ToList();
         Assert.Equal([1, 4], rows.Select(row => row.Line));
         Assert.Equal(["a", "b,\"c\"\r\nd"], rows[0].Cells);
         Assert.Equal(["e", "f"], rows[1].Cells);
@@ -65,7 +67,7 @@ public class RosterReadingTests
     [InlineData("=\"1101\"", "1101")]
     [InlineData("总部／研发＞一组", "总部/研发>一组")]
     [InlineData("\u200B王\u200B", "王")]
-    public void Cells_are_tidied(string cell, string expected) => Assert.Equal(expected, RosterText.Tidy(cell));
+    public void Cells_are_tidied(string cell, string expected) => Assert.Equal(expected, TableText.Tidy(cell));
 
     [Theory]
     [InlineData("2016-07-01", 2016, 7, 1)]

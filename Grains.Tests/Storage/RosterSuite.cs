@@ -166,7 +166,7 @@ public abstract class RosterSuite(DatabaseFixture fixture, ITestOutputHelper out
 
         Assert.Contains(new NodeRow(branch.Id, null, NodeKind.Branch, "书记支部", branch.Path), book.Nodes);
         Assert.Contains(member.Number, book.Numbers);
-        Assert.Contains(RosterBook.PersonKey("陈静", member.Phone!), book.People);
+        Assert.Contains(RosterBook.PersonKey("陈静", member.Phone!), book.People.Select(static it => RosterBook.PersonKey(it.Actor.Name, it.Phone ?? "")));
         Assert.Contains(branch.Id, book.Secretaries);
     }
 

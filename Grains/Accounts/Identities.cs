@@ -76,6 +76,10 @@ public sealed class Identities(HubDatabase database, CommandRunner commands, IOr
         union all select channel, count(*) from oidc_identity group by channel
         """)).ToDictionary(static it => Enum.Parse<Provider>(it.Channel), static it => it.Members);
 
+    /// <summary>部门, as the roster names it.</summary>
+    public Task<string?> DepartmentOf(string member, CancellationToken cancellation) =>
+        database.First<string>($"select department from member where id = {member}", cancellation);
+
     public async Task<StaffNumber> StaffNumberOf(string member, CancellationToken cancellation) => (await database.First<StaffNumber>($"""
         select staff_number as text, case when exists (select 1 from member o where o.staff_number = m.staff_number and o.id <> m.id) then 1 else 0 end as is_shared
         from member m where id = {member}

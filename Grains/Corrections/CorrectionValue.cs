@@ -1,6 +1,7 @@
 using System.Globalization;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 
 namespace Grains.Corrections;
 
@@ -13,8 +14,8 @@ public static class CorrectionValue
     /// <param name="today">The day in the hub's calendar.</param>
     public static string? Parse(CorrectionField field, string value, DateOnly today)
     {
-        var text = RosterText.Tidy(value);
-        if (text.Length is 0 or > 200 || RosterText.HasHidden(text))
+        var text = TableText.Tidy(value);
+        if (text.Length is 0 or > 200 || TableText.HasHidden(text))
         {
             return null;
         }

@@ -2,6 +2,7 @@ using Grains.Funds;
 using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Time;
 using Storage;
 
@@ -11,7 +12,7 @@ public sealed record EnterBase(string? RequestId, IncomeKind? Income, long? Fen 
 
 /// <summary>What a file holds. With any problem, nothing is written.</summary>
 /// <param name="Fen">The sum of its bases in yuan.</param>
-public sealed record BaseImport(int People, long Fen, IReadOnlyList<BaseProblem> Problems, bool Imported);
+public sealed record BaseImport(int People, long Fen, IReadOnlyList<TableProblem> Problems, bool Imported, TablePreview Preview);
 
 /// <summary>The finance officer enters bases, one by one or from a file.</summary>
 public sealed class BaseService(CommandRunner commands, HubDatabase database, DuesAccounts accounts, BooksDirectory directory, HubCalendar calendar, TimeProvider clock) : IFeature
@@ -52,14 +53,18 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
 
     /// <param name="people">As <see cref="People"/> returned them.</param>
     /// <param name="write">False only checks the file.</param>
-    public async Task<(Refusal?, BaseImport?)> Import(Actor by, IReadOnlyList<BasePerson> people, IEnumerable<RosterRow> rows, bool write)
+    public async Task<(Refusal?, BaseImport?)> Import(
+        Actor by, IReadOnlyList<BasePerson> people, TableFile file, bool write, TableChoices? choices = null)
     {
         var now = clock.Now();
         var today = calendar.DateOf(now);
         var own = await database.Query<DuesBase>($"select * from dues_base where member = {by.Member}");
-        var sheet = new BaseSheet(people, (await directory.Map()).PolicyOf(today), today, by, own, now).Read(rows);
+        var reading = new TableReading(file, BaseSheet.Kind, choices);
+        var sheet = new BaseSheet(reading, people, (await directory.Map()).PolicyOf(today), today, by, own, now).Read();
         var members = sheet.Bases.ToLookup(static it => it.Member);
-        var result = new BaseImport(members.Count, sheet.Bases.Where(static it => it.Currency == Money.Currency).Sum(static it => it.Fen), sheet.Problems, write && sheet.Problems.Count == 0);
+        var result = new BaseImport(
+            members.Count, sheet.Bases.Where(static it => it.Currency == Money.Currency).Sum(static it => it.Fen), reading.OrderedProblems(),
+            write && reading.Problems.Count == 0, reading.Preview());
         var refusal = result.Imported ? Rulebook.Overtaken : null;
         for (var attempt = 0; attempt < Attempts && refusal == Rulebook.Overtaken; attempt++)
         {

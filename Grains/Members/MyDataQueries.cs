@@ -20,7 +20,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
     public static readonly MyDataPart[] Parts =
     [
         new("profile", "基本信息", ["member"], """
-            select m.number, m.name, m.category, m.relation, m.phone, m.staff_number, m.joined_on, n.name as organisation, m.created_at, m.locale
+            select m.number, m.name, m.category, m.relation, m.phone, m.staff_number, m.joined_on, n.name as organisation, m.created_at, m.locale,
+                m.department
             from member m join node n on n.id = m.node where m.id = @Member
             """),
         new("standings", "身份变动", ["organisation_change"], """

@@ -2,6 +2,7 @@ using System.Data.Common;
 using Dapper;
 using Grains.Enterprises;
 using Grains.Rules;
+using Grains.Time;
 using Storage;
 
 namespace Grains.Organisation;
@@ -9,11 +10,8 @@ namespace Grains.Organisation;
 /// <summary>Reads what a roster can collide with. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
 public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : IFeature
 {
-    /// <summary>The whole book at one moment: some 100 bytes a member, so 260,000 members are a few tens of megabytes for a moment.</summary>
-    public Task<RosterBook> ReadAsync(CancellationToken cancellation = default) => ReadAsync([], cancellation);
-
-    /// <summary>The same, with what checking this file needs besides.</summary>
-    public async Task<RosterBook> ReadAsync(IReadOnlyList<RosterTable> file, CancellationToken cancellation)
+    /// <summary>The whole book at one moment: some 500 bytes a member, so 260,000 members take 130 MB while a file is checked.</summary>
+    public async Task<RosterBook> ReadAsync(CancellationToken cancellation = default)
     {
         using var lease = await database.ReadAsync(cancellation);
         await using var snapshot = await database.SnapshotAsync(lease.Connection, cancellation);
@@ -38,50 +36,36 @@ public sealed class RosterBookReader(HubDatabase database, TimeProvider time) : 
         var enterprises = await snapshot.Query<EnterpriseRow>(
             $"select id, name, region, industry, staff, node, cover, kind, large from enterprise where state = 'Active' order by id");
 
-        var present = RosterCheck.HasStaffNumbers(file) ? await PresentAsync(snapshot) : [];
-        var (numbers, people) = (new HashSet<string>(), new HashSet<string>());
-        // Row by row: a list of all members would be held beside the sets.
-        await using var reader = await lease.Connection.ExecuteReaderAsync(new CommandDefinition(
-            "select number, name, phone, node, joined_on from member", transaction: snapshot, cancellationToken: cancellation));
-        while (await reader.ReadAsync(cancellation))
-        {
-            numbers.Add(reader.GetString(0));
-            people.Add(!await reader.IsDBNullAsync(2, cancellation)
-                ? RosterBook.PersonKey(reader.GetString(1), reader.GetString(2))
-                : RosterBook.PersonKey(
-                    reader.GetString(1), reader.GetString(3), await reader.IsDBNullAsync(4, cancellation) ? null : reader.GetString(4)));
-        }
-
-        return new RosterBook(nodes, numbers, people, secretaries.ToHashSet())
+        var people = await PeopleAsync(snapshot);
+        return new RosterBook(nodes, people.Select(static it => it.Number).ToHashSet(), people, secretaries.ToHashSet())
         {
             Tree = head,
-            Present = present,
             Granting = granting.ToHashSet(StringComparer.Ordinal),
             Enterprises = [.. enterprises.Select(e => new RosterEnterprise(e.Id, e.Name, e.Region, e.Industry, e.Staff, e.Node, e.Cover, [.. declared[e.Id]], e.Kind, e.Large))],
             Lines = lines.ToDictionary(static line => line.Id, static line => (line.Region, line.Sector)),
         };
     }
 
-    private static async Task<Dictionary<string, RosterPerson?>> PresentAsync(DbTransaction snapshot)
+    private static async Task<List<RosterPerson>> PeopleAsync(DbTransaction snapshot)
     {
         var offices = (await snapshot.Query<(string Member, Role Role, string Node, string Path)>(
             $"select o.member, o.role, o.node, n.path from office o join node n on n.id = o.node where o.ended_at is null"))
             .ToLookup(static it => it.Member, static it => new Office(it.Role, it.Node, it.Path));
         var paths = (await snapshot.Query<(string Id, string Path)>($"select id, path from node")).ToDictionary();
-        var present = new Dictionary<string, RosterPerson?>(StringComparer.Ordinal);
-        foreach (var it in await snapshot.Query<PersonRow>($"select id, number, name, category, relation, phone, node, joined_on, staff_number from member"))
+        var calendar = new HubCalendar();
+        var people = await snapshot.Query<PersonRow>(
+            $"select id, number, name, category, relation, phone, node, joined_on, staff_number, department, version, created_at from member");
+        return [.. people.Select(it => new RosterPerson(
+            new Actor(it.Id, it.Name, it.Category, it.Relation, it.Node, paths[it.Node], [.. offices[it.Id]]), it.Number, it.Phone, it.JoinedOn)
         {
-            var person = new RosterPerson(new Actor(it.Id, it.Name, it.Category, it.Relation, it.Node, paths[it.Node], [.. offices[it.Id]]), it.StaffNumber);
-            var key = it.Phone is null ? RosterBook.PersonKey(it.Name, it.Node, it.JoinedOn) : RosterBook.PersonKey(it.Name, it.Phone);
-            (present[it.Number], present[key]) = (person, present.ContainsKey(key) ? null : person);
-        }
-
-        return present;
+            StaffNumber = it.StaffNumber, Department = it.Department, Version = it.Version, EnteredOn = calendar.DateOf(it.CreatedAt),
+        })];
     }
 
     [method: ExplicitConstructor]
     private sealed record PersonRow(
-        string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, string Node, string? JoinedOn, string? StaffNumber);
+        string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, string Node, DateOnly? JoinedOn,
+        string? StaffNumber, string? Department, long Version, DateTimeOffset CreatedAt);
 
     [method: ExplicitConstructor]
     private sealed record LineRow(string Id, string? Region, string? Sector);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Grains.Enterprises;
 using Grains.Organisation.Tree;
+using Grains.Tables;
 
 namespace Grains.Organisation;
 
@@ -8,7 +9,7 @@ namespace Grains.Organisation;
 /// Reads the records of a sheet of enterprises, and adds what is wrong to the problems. One that the hub has in just this
 /// form changes nothing; one that differs is a problem, because an import only adds.
 /// </summary>
-internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, RosterTree tree, List<RosterProblem> problems)
+internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, RosterPlaces places, List<TableProblem> problems)
 {
     private readonly Dictionary<(string Name, string Region), RosterPlace> _listed = [];
     // Which node covers whom is known once every organisation is.
@@ -19,34 +20,34 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     /// <summary>New enterprises.</summary>
     public List<RosterEnterprise> Added { get; } = [];
 
-    public void Read(RosterRow row, RosterColumns columns, string sheet)
+    public void Read(TableRecord row)
     {
         Rows++;
-        var (before, at) = (problems.Count, new RosterPlace(sheet, row.Line));
-        var path = Text(row, columns, RosterColumn.Path, RosterSheet.CellMost, needed: true);
-        var name = Text(row, columns, RosterColumn.Enterprise, RosterPath.NameMost, needed: true);
-        var region = Text(row, columns, RosterColumn.Region, EnterpriseService.FieldMost);
-        var industry = Text(row, columns, RosterColumn.Industry, EnterpriseService.FieldMost);
-        var word = columns.Cell(row, RosterColumn.Cover);
+        var (before, at) = (problems.Count, new RosterPlace(row.Sheet.Name, row.Line));
+        var path = Text(row, RosterColumn.Path, Table.CellMost, needed: true);
+        var name = Text(row, RosterColumn.Enterprise, RosterPath.NameMost, needed: true);
+        var region = Text(row, RosterColumn.Region, EnterpriseService.FieldMost);
+        var industry = Text(row, RosterColumn.Industry, EnterpriseService.FieldMost);
+        var word = row.Plain(RosterColumn.Cover);
         var cover = EnterpriseWords.ToCover(word);
         if (word.Length > 0 && cover is null)
         {
-            problems.Add(RosterProblem.Word(row.Line, RosterColumn.Cover));
+            problems.Add(TableProblem.Word(row.Line, RosterColumn.Cover));
         }
-        var (kind, large) = (EnterpriseWords.ToKind(columns.Cell(row, RosterColumn.UnitKind)), EnterpriseWords.ToLarge(columns.Cell(row, RosterColumn.Large)));
+        var (kind, large) = (EnterpriseWords.ToKind(row.Plain(RosterColumn.UnitKind)), EnterpriseWords.ToLarge(row.Plain(RosterColumn.Large)));
         if (kind is null || large is null)
         {
-            problems.Add(RosterProblem.Word(row.Line, kind is null ? RosterColumn.UnitKind : RosterColumn.Large));
+            problems.Add(TableProblem.Word(row.Line, kind is null ? RosterColumn.UnitKind : RosterColumn.Large));
         }
-        var declared = Declared(row.Line, columns.Cell(row, RosterColumn.Declared));
-        var staff = Staff(row.Line, columns.Cell(row, RosterColumn.Staff));
+        var declared = Declared(row.Line, row.Plain(RosterColumn.Declared));
+        var staff = Staff(row.Line, row.Plain(RosterColumn.Staff));
         if (problems.Count > before)
         {
             return;
         }
-        if (!_listed.TryAdd((name, region), at))
+        if (!_listed.TryAdd((TableText.Tidy(name), TableText.Tidy(region)), at))
         {
-            problems.Add(RosterProblem.EnterpriseTwice(at, _listed[(name, region)]));
+            problems.Add(RosterProblem.EnterpriseTwice(at, _listed[(TableText.Tidy(name), TableText.Tidy(region))]));
             return;
         }
         _read.Add((at, new RosterEnterprise(Storage.Ids.New("e-"), name, region, industry, staff, "", default, declared, kind!.Value, large!.Value), path, cover));
@@ -59,7 +60,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         var owned = book.Enterprises.Where(static one => one.Cover == UnitCover.Own).Select(static one => one.Node).ToHashSet(StringComparer.Ordinal);
         foreach (var (at, read, path, said) in _read)
         {
-            var problem = tree.Known(path) is not { } node ? RosterProblem.CoverUnknown(at.Line)
+            var problem = places.Known(path) is not { } node ? RosterProblem.CoverUnknown(at.Line)
                 : !options.MayTouch(node) ? RosterProblem.PathScope(at.Line)
                 : Judge(at, read with { Node = node.Id, Cover = said ?? EnterpriseService.CoverOf(node.Kind) }, node.Kind, there, owned);
             if (problem is not null)
@@ -69,25 +70,25 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         }
     }
 
-    // The registry keeps a name as it was typed, a file is read tidied: full-width brackets make no other enterprise.
+    // Names are kept as they were written and compared tidied: full-width brackets make no other enterprise.
     private static RosterEnterprise Tidied(RosterEnterprise one) => one with
     {
-        Name = RosterText.Tidy(one.Name),
-        Region = RosterText.Tidy(one.Region),
-        Industry = RosterText.Tidy(one.Industry),
+        Name = TableText.Tidy(one.Name),
+        Region = TableText.Tidy(one.Region),
+        Industry = TableText.Tidy(one.Industry),
         Declared = [.. one.Declared.Select(static person => person with
         {
-            Name = RosterWords.ToName(RosterText.Tidy(person.Name)) ?? person.Name,
+            Name = RosterWords.ToName(TableText.Tidy(person.Name)) ?? person.Name,
         })],
     };
 
-    private RosterProblem? Judge(
+    private TableProblem? Judge(
         RosterPlace at, RosterEnterprise enterprise, NodeKind kind,
         ILookup<(string Name, string Region), RosterEnterprise> there, HashSet<string> owned)
     {
-        if (there[(enterprise.Name, enterprise.Region)].ToList() is { Count: > 0 } known)
+        if (Tidied(enterprise) is var tidied && there[(tidied.Name, tidied.Region)].ToList() is { Count: > 0 } known)
         {
-            return known.Exists(one => Same(one, enterprise)) ? null : RosterProblem.EnterpriseKnown(at.Line);
+            return known.Exists(one => Same(one, tidied)) ? null : RosterProblem.EnterpriseKnown(at.Line);
         }
         if (!MayCover(kind, enterprise.Cover))
         {
@@ -114,10 +115,10 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     private static readonly Comparer<RosterDeclared> Order = Comparer<RosterDeclared>.Create(static (one, other) =>
         string.CompareOrdinal(one.Name, other.Name) is var by and not 0 ? by : one.Category.CompareTo(other.Category));
 
-    private string Text(RosterRow row, RosterColumns columns, RosterColumn column, int most, bool needed = false)
+    private string Text(TableRecord row, TableField column, int most, bool needed = false)
     {
-        var cell = columns.Cell(row, column);
-        if (RosterText.HasHidden(cell))
+        var cell = row.Text(column);
+        if (TableText.HasHidden(cell))
         {
             problems.Add(RosterProblem.Hidden(row.Line, column));
         }
@@ -127,7 +128,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         }
         else if (needed && cell.Length == 0)
         {
-            problems.Add(RosterProblem.Blank(row.Line, column));
+            problems.Add(TableProblem.Blank(row.Line, column));
         }
         return cell;
     }
@@ -138,7 +139,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
         {
             return 0;
         }
-        if (int.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out var staff) && staff <= EnterpriseService.StaffMost)
+        if (int.TryParse(cell.TrimEnd('人', ' '), NumberStyles.AllowThousands, CultureInfo.InvariantCulture, out var staff) && staff <= EnterpriseService.StaffMost)
         {
             return staff;
         }
@@ -148,7 +149,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
 
     private IReadOnlyList<RosterDeclared> Declared(int line, string cell)
     {
-        var declared = RosterText.HasHidden(cell) ? null : EnterpriseWords.ToDeclared(cell);
+        var declared = TableText.HasHidden(cell) ? null : EnterpriseWords.ToDeclared(cell);
         if (declared is null)
         {
             problems.Add(RosterProblem.Declared(line));

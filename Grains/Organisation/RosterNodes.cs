@@ -1,9 +1,10 @@
 using Grains.Organisation.Tree;
+using Grains.Tables;
 
 namespace Grains.Organisation;
 
 /// <summary>Reads the records of a sheet of organisations into nodes, and adds what is wrong to the problems.</summary>
-internal sealed class RosterNodes(RosterBook book, RosterOptions options, RosterTree tree, List<RosterProblem> problems)
+internal sealed class RosterNodes(RosterBook book, RosterOptions options, RosterTree tree, RosterPlaces places, List<TableProblem> problems)
 {
     private const int RegionDigits = 6;
 
@@ -13,30 +14,30 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
 
     public int Rows { get; private set; }
 
-    public void Read(RosterRow row, RosterColumns columns, string sheet)
+    public void Read(TableRecord row)
     {
         Rows++;
         var (before, line) = (problems.Count, row.Line);
-        var path = columns.Cell(row, RosterColumn.Path);
-        if (path.Length == 0 || path.Length > RosterSheet.CellMost || RosterText.HasHidden(path))
+        var path = row.Text(RosterColumn.Path);
+        if (path.Length == 0 || path.Length > Table.CellMost || TableText.HasHidden(path))
         {
-            problems.Add(path.Length == 0 ? RosterProblem.Blank(line, RosterColumn.Path)
-                : path.Length > RosterSheet.CellMost ? RosterProblem.TooLong(line, RosterColumn.Path, RosterSheet.CellMost)
+            problems.Add(path.Length == 0 ? TableProblem.Blank(line, RosterColumn.Path)
+                : path.Length > Table.CellMost ? RosterProblem.TooLong(line, RosterColumn.Path, Table.CellMost)
                 : RosterProblem.Hidden(line, RosterColumn.Path));
             return;
         }
-        var word = columns.Cell(row, RosterColumn.Kind);
+        var word = row.Plain(RosterColumn.Kind);
         var kind = RosterWords.ToKind(word);
         if (kind is null && word.Length > 0)
         {
-            problems.Add(RosterProblem.Word(line, RosterColumn.Kind));
+            problems.Add(TableProblem.Word(line, RosterColumn.Kind));
         }
-        var region = columns.Cell(row, RosterColumn.Region);
+        var region = row.Plain(RosterColumn.Region);
         if (region.Length > 0 && (region.Length != RegionDigits || region.AsSpan().ContainsAnyExceptInRange('0', '9')))
         {
             problems.Add(RosterProblem.Region(line));
         }
-        if (problems.Count > before || tree.Find(path, line, problems, kind) is not [.., var node])
+        if (problems.Count > before || places.Find(path, line, kind) is not [.., var node])
         {
             return;
         }
@@ -45,13 +46,13 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
             problems.Add(RosterProblem.PathScope(line));
             return;
         }
-        var at = new RosterPlace(sheet, line);
+        var at = new RosterPlace(row.Sheet.Name, line);
         if (!_listed.TryAdd(node.Id, at))
         {
             problems.Add(RosterProblem.NodeTwice(at, _listed[node.Id]));
             return;
         }
-        Note(at, node, region, columns.Cell(row, RosterColumn.Sector));
+        Note(at, node, region, row.Text(RosterColumn.Sector));
     }
 
     /// <summary>Finds the parents on the sectors' lines, once every node is known.</summary>
@@ -59,7 +60,7 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
     {
         foreach (var (at, node, path) in _sectors)
         {
-            if (tree.Known(path) is not { } sector)
+            if (places.Known(path) is not { } sector)
             {
                 problems.Add(RosterProblem.SectorUnknown(at.Line) with { Sheet = at.Sheet });
             }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Grains.Rules;
+using Grains.Tables;
 
 namespace Grains.Organisation;
 
@@ -25,14 +26,14 @@ internal sealed class RosterNumbers
     }
 
     /// <summary>Judges a number that the roster gives; null problem: <paramref name="number"/> is taken for this line.</summary>
-    public RosterProblem? Give(string cell, DateOnly? joined, RosterPlace at, out string number)
+    public TableProblem? Give(string cell, RosterPlace at, out string number)
     {
         var line = at.Line;
         if (RegistrationNumber.Parse(cell, out number) is { } refusal)
         {
             return refusal.Rule == Rulebook.NumberShape.Rule ? RosterProblem.NumberShape(line) : RosterProblem.NumberCheck(line);
         }
-        if (MonthOf(number) is not { } month || (joined is { } day && (day.Year, day.Month) != (month.Year, month.Month)))
+        if (MonthOf(number) is null)
         {
             return RosterProblem.NumberMonth(line);
         }

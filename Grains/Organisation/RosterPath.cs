@@ -1,10 +1,13 @@
+using System.Text.RegularExpressions;
+using Grains.Tables;
+
 namespace Grains.Organisation;
 
 /// <summary>One level of a path as written: the name without its bracket suffix, and the kind that the name tells.</summary>
 public readonly record struct RosterLevel(string Name, NodeKind? Kind);
 
 /// <summary>Paths such as <c>示例集团党委/总部党委/第一党总支/研发党支部</c>, and the kind of node that a name tells.</summary>
-public static class RosterPath
+public static partial class RosterPath
 {
     public const int DepthMost = 12;
     /// <summary>Code points of one level.</summary>
@@ -23,9 +26,26 @@ public static class RosterPath
         ("乡委", NodeKind.Committee), ("镇委", NodeKind.Committee),
     ];
 
-    /// <summary>Splits a tidied path at <c>/</c> or <c>&gt;</c>; a leading or trailing separator is forgiven.</summary>
-    public static RosterLevel[] Split(string tidy) =>
-        [.. tidy.Trim('/', '>', ' ').Split(['/', '>', '→']).Select(Level)];
+    private static readonly char[] Separators = ['/', '>', '→', '／', '＞', '\\'];
+
+    /// <summary>Splits a path at <c>/</c> or <c>&gt;</c>; a leading or trailing separator is forgiven.</summary>
+    public static RosterLevel[] Split(string path) => [.. path.Trim([.. Separators, ' ']).Split(Separators).Select(Level)];
+
+    /// <summary>A name as a level of a path: one that holds a separator could not be read back.</summary>
+    public static string AsLevel(string name) => string.Join('-', name.Split(Separators));
+
+    /// <summary>
+    /// What the spellings of one organisation's name have in common: 中共青禾支部委员会, 青禾党支部 and 青禾支部; 第一支部 and 一支部.
+    /// </summary>
+    public static string Likeness(string name)
+    {
+        var plain = Party().Replace(TableText.Squeeze(AsLevel(name)), "");
+        var ending = Array.Find(Endings, it => plain.EndsWith(it.Ending, StringComparison.Ordinal));
+        return ending.Ending is null || (ending.Kind == NodeKind.Committee && ending.Ending is not ("委员会" or "党委")) ? plain
+            : $"{plain[..^ending.Ending.Length].TrimEnd('党')}/{ending.Kind}";
+    }
+
+    public static bool IsBranch(NodeKind? kind) => kind is NodeKind.Branch or NodeKind.JointBranch;
 
     /// <summary>
     /// True where a node of <paramref name="kind"/> may stand right below <paramref name="parent"/>: committees nest;
@@ -47,12 +67,13 @@ public static class RosterPath
     private static RosterLevel Level(string text)
     {
         var name = text.Trim();
-        var open = name.LastIndexOfAny(['(', '[', '【', '〔']);
-        if (open > 0 && name[^1] is ')' or ']' or '】' or '〕' && KindOf(name[(open + 1)..^1]) is { } told)
+        var open = name.LastIndexOfAny(['(', '（', '[', '【', '〔']);
+        if (open > 0 && name[^1] is ')' or '）' or ']' or '】' or '〕' && KindOf(name[(open + 1)..^1]) is { } told)
         {
             return new RosterLevel(name[..open].Trim(), told);
         }
-        return new RosterLevel(name, KindOf(name));
+        // 第一党支部（筹） is a branch, too.
+        return new RosterLevel(name, KindOf(name) ?? (open > 0 ? KindOf(name[..open].Trim()) : null));
     }
 
     private static NodeKind? KindOf(string name)
@@ -66,4 +87,7 @@ public static class RosterPath
         }
         return null;
     }
+
+    [GeneratedRegex("^(中国共产党|中共)|第(?=[一二三四五六七八九十0-9])")]
+    private static partial Regex Party();
 }

@@ -23,8 +23,11 @@ public sealed record RosterPlan(
     /// <summary>New enterprises only.</summary>
     public IReadOnlyList<RosterEnterprise> Enterprises { get; init; } = [];
 
-    /// <summary>New or changed 工号 of people who are on the roster already, by member.</summary>
-    public IReadOnlyDictionary<string, string> StaffNumbers { get; init; } = new Dictionary<string, string>();
+    /// <summary>What the file corrects of people who are on the roster already.</summary>
+    public IReadOnlyList<RosterUpdate> Updates { get; init; } = [];
+
+    /// <summary>People on the roster who get a new 工号.</summary>
+    public int StaffNumbers => Updates.Count(static it => it.Now.StaffNumber != it.Was.StaffNumber);
 
     /// <summary>Version of the tree that the book was read at; null: of any, and what the plan hangs on is looked at anyway.</summary>
     public long? Tree { get; init; }
@@ -37,6 +40,7 @@ public sealed record RosterPlan(
     {
         var roots = Nodes.SelectMany(static node => new[] { node.Parent, node.Sector }).OfType<string>()
             .Concat(Members.Select(static member => member.Node))
+            .Concat(Updates.Select(static update => update.Now.Actor.Node))
             .Concat(Offices.Select(static office => office.Node))
             .Concat(Enterprises.Select(static enterprise => enterprise.Node)).ToHashSet(StringComparer.Ordinal);
         roots.ExceptWith(Nodes.Select(static node => node.Id));
@@ -44,8 +48,8 @@ public sealed record RosterPlan(
     }
 
     /// <summary>
-    /// What of the tree the plan touches, as SHA-256 in lower hex: where the tree changes elsewhere it stays the same, whatever
-    /// ids the check mints.
+    /// What of the tree the plan touches and whom it updates, as SHA-256 in lower hex: where the tree changes elsewhere it stays
+    /// the same, whatever ids the check mints.
     /// </summary>
     public string Footprint()
     {
@@ -60,6 +64,10 @@ public sealed record RosterPlan(
             // Of an added parent the id is new each time.
             var above = string.Join('/', node.Path.Split('/').Select(id => names.GetValueOrDefault(id, id)));
             hash.AppendData(Encoding.UTF8.GetBytes($"{node.Kind} {above}\n"));
+        }
+        foreach (var (was, _) in Updates)
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes($"{was.Number} {was.Version} {was.Actor.Name} {was.Phone} {was.Joined:O} {was.StaffNumber}\n"));
         }
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
@@ -95,10 +103,26 @@ public sealed record RosterMember(
 {
     /// <summary>工号; null where unknown.</summary>
     public string? StaffNumber { get; init; }
+
+    /// <summary>部门; null where unknown.</summary>
+    public string? Department { get; init; }
 }
 
-/// <summary>Somebody on the roster, to whom a file may give a 工号.</summary>
-public sealed record RosterPerson(Actor Actor, string? StaffNumber);
+/// <summary>Somebody on the roster, whom a file may list again.</summary>
+public sealed record RosterPerson(Actor Actor, string Number, string? Phone = null, DateOnly? Joined = null)
+{
+    public string? StaffNumber { get; init; }
+
+    public string? Department { get; init; }
+
+    /// <summary>Of their standing; 0 while it is as it was entered.</summary>
+    public long Version { get; init; }
+
+    public DateOnly EnteredOn { get; init; }
+}
+
+/// <summary>Somebody as the roster has them, and as the file says that they are.</summary>
+public sealed record RosterUpdate(RosterPerson Was, RosterPerson Now);
 
 /// <summary>A post: one role of one member on one node.</summary>
 public sealed record RosterOffice(string Member, Role Role, string Node);
@@ -106,14 +130,12 @@ public sealed record RosterOffice(string Member, Role Role, string Node);
 /// <summary>What the database holds already, as far as a roster can collide with it.</summary>
 /// <param name="Nodes">Every node that is not dissolved.</param>
 /// <param name="Numbers">Every registration number ever issued, those of people who left included.</param>
-/// <param name="People">
-/// Present members as <see cref="PersonKey(string, string)"/>; those without a phone as <see cref="PersonKey(string, string, string?)"/>.
-/// </param>
+/// <param name="People">Everybody in the hub.</param>
 /// <param name="Secretaries">Nodes that have a running secretary.</param>
 public sealed record RosterBook(
     IReadOnlyList<NodeRow> Nodes,
     IReadOnlySet<string> Numbers,
-    IReadOnlySet<string> People,
+    IReadOnlyList<RosterPerson> People,
     IReadOnlySet<string> Secretaries)
 {
     /// <summary>Region and parent on the sector's line of those nodes that have either.</summary>
@@ -129,15 +151,15 @@ public sealed record RosterBook(
     /// <summary>Running enterprises of the registry.</summary>
     public IReadOnlyList<RosterEnterprise> Enterprises { get; init; } = [];
 
-    /// <summary>Present members by number and by their key in <see cref="People"/>; null for a key that several have. Read only for a file with 工号.</summary>
-    public IReadOnlyDictionary<string, RosterPerson?> Present { get; init; } = new Dictionary<string, RosterPerson?>();
+    public static RosterBook Empty { get; } = new([], new HashSet<string>(), [], new HashSet<string>());
 
-    public static RosterBook Empty { get; } =
-        new([], new HashSet<string>(), new HashSet<string>(), new HashSet<string>());
+    /// <summary>The organisations of a name or a path of names, each with its path.</summary>
+    public List<(string Id, string Path)> Find(string name)
+    {
+        var (tree, levels) = (new RosterTree(Nodes, static () => ""), RosterPath.Split(name));
+        return (tree.Known(levels) is { } exact ? [exact] : levels is [var only] ? tree.Named(only.Name) : []).ConvertAll(it => (it.Id, tree.PathOf(it)));
+    }
 
     /// <summary>Two people of one name and one phone are one person.</summary>
     public static string PersonKey(string name, string phone) => name + "\n" + phone;
-
-    /// <summary>Without phones: the same name and day of joining (yyyy-MM-dd) in one node.</summary>
-    public static string PersonKey(string name, string node, string? joined) => $"{name}\n{node}\n{joined}";
 }

@@ -1,317 +1,241 @@
-using Grains.Accounts;
-using Grains.Offices;
 using Grains.Rules;
+using Grains.Tables;
 
 namespace Grains.Organisation;
 
-/// <summary>Reads the records of a roster one by one into members and offices, and adds what is wrong to the problems.</summary>
-internal sealed class RosterReader(
-    RosterBook book, RosterOptions options, RosterTree tree, RosterNumbers numbers, List<RosterProblem> problems)
+/// <summary>Reads the people of a roster one by one into new members, updates and posts, and adds what is wrong to the problems.</summary>
+internal sealed class RosterReader
 {
-    private const int NameMost = 50;
+    /// <summary>What an export writes for a name that its member does not show.</summary>
+    private const string Withheld = "(不公开)";
 
-    private readonly Dictionary<string, RosterPlace> _people = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _secretaries = [];
-    // Members still without a number, with the line they stand on.
+    private readonly RosterBook _book;
+    private readonly RosterOptions _options;
+    private readonly RosterTree _tree;
+    private readonly RosterPlaces _places;
+    private readonly TableReading _reading;
+    private readonly RosterCells _cells;
+    private readonly RosterNumbers _numbers;
+    private readonly RosterMatches _matches;
+    private readonly RosterUpdates _updates;
+    private readonly RosterOffices _offices;
+    /// <summary>Where each person stood first: new ones by their key, the others by their id.</summary>
+    private readonly Dictionary<string, RosterPlace> _listed = new(StringComparer.Ordinal);
+    /// <summary>Lines that may correct somebody. A later line may be that person for certain.</summary>
+    private readonly List<(ListedPerson Line, List<(RosterPerson Person, int Agreements)> Likely)> _undecided = [];
     private readonly List<(int Member, RosterPlace At, DateOnly Month)> _unnumbered = [];
-    private string _sheet = "";
-    // Offices before this one have their member.
-    private int _settled;
+
+    public RosterReader(RosterBook book, RosterOptions options, RosterTree tree, RosterPlaces places, TableReading reading)
+    {
+        (_book, _options, _tree, _places, _reading) = (book, options, tree, places, reading);
+        (_cells, _numbers, _matches) = (new(reading, options.Today), new(book.Numbers, options.Region), new(book.People));
+        (_updates, _offices) = (new(options, tree, _matches, reading), new(book, options, reading));
+    }
 
     public List<RosterMember> Members { get; } = [];
-    public List<RosterOffice> Offices { get; } = [];
-    public Dictionary<string, string> StaffNumbers { get; } = [];
+
+    public List<RosterOffice> Offices => _offices.Given;
+
+    public List<RosterUpdate> Updates => _updates.Found;
+
     public int Rows { get; private set; }
 
-    public void Read(RosterRow row, RosterColumns columns, string sheet)
+    public void Read(TableRecord row)
     {
+        if (row.Plain(RosterColumn.Name) == Withheld)
+        {
+            row.PassOver();
+            return;
+        }
+
         Rows++;
-        _sheet = sheet;
-        var before = problems.Count;
-        var line = row.Line;
-        if (row.Cells.Length > columns.Width && row.Cells.AsSpan(columns.Width).ContainsAnyExcept(""))
+        var (lineage, isPlaced) = _places.Of(row);
+        if (lineage is not null && !_options.MayTouch(lineage[^1]))
         {
-            problems.Add(RosterProblem.Width(line));
+            _reading.Problems.Add(RosterProblem.PathScope(row.Line));
+        }
+
+        if (_cells.Read(row, lineage, isPlaced) is not { } line)
+        {
             return;
         }
-        var path = Required(row, columns, RosterColumn.Path);
-        var lineage = path is null ? null : tree.Find(path, line, problems);
-        if (lineage is not null && !options.MayTouch(lineage[^1]))
+
+        if (_matches.Certain(line) is { Count: > 0 } certain)
         {
-            problems.Add(RosterProblem.PathScope(line));
+            var own = certain.FindAll(MayUpdate);
+            if (own is [var person])
+            {
+                Update(line, person);
+            }
+            else
+            {
+                Refuse(line, own.Count > 1 ? RosterProblem.PersonThere(row.Line)
+                    : line.Number.Length > 0 ? RosterProblem.NumberTaken(row.Line) : RosterProblem.PersonKnown(row.Line));
+            }
         }
-        var name = Name(row, columns);
-        var staffNumber = StaffNumber(line, columns.Cell(row, RosterColumn.StaffNumber));
-        if (columns.Has(RosterColumn.StaffNumber) && name is not null && lineage is not null && Present(row, columns, name, lineage[^1]) is { } person)
+        else if (_matches.Likely(line).FindAll(it => MayUpdate(it.Person)) is { Count: > 0 } likely)
         {
-            Give(line, person, staffNumber);
-            return;
+            _undecided.Add((line, likely));
         }
-        var category = Word(row, columns, RosterColumn.Category, RosterWords.ToCategory);
-        var relation = RosterWords.ToRelation(columns.Cell(row, RosterColumn.Relation));
-        if (relation is null)
+        else
         {
-            problems.Add(RosterProblem.Word(line, RosterColumn.Relation));
-        }
-        var phone = Phone(line, columns.Cell(row, RosterColumn.Phone));
-        var joined = Joined(line, columns.Cell(row, RosterColumn.Joined), category);
-        var number = Number(line, columns.Cell(row, RosterColumn.Number), joined);
-        var posts = RosterPost.Read(columns.Cell(row, RosterColumn.Post), out var unknown);
-        if (unknown)
-        {
-            problems.Add(RosterProblem.Word(line, RosterColumn.Post));
-        }
-        if (number is null && category is { } kind && RosterWords.HasJoined(kind) && joined is null
-            && columns.Cell(row, RosterColumn.Joined).Length == 0 && columns.Cell(row, RosterColumn.Number).Length == 0)
-        {
-            problems.Add(RosterProblem.Blank(line, RosterColumn.Joined));
-        }
-        if (name is not null && lineage is not null)
-        {
-            Once(line, name, phone, number, lineage[^1], joined);
-        }
-        if (lineage is not null && category is { } known && relation is { } tie)
-        {
-            Enter(line, lineage[^1], known, tie);
-            posts.ForEach(post => Post(line, post, lineage, known, tie));
-        }
-        if (problems.Count == before)
-        {
-            Add(line, lineage![^1], name!, category!.Value, relation!.Value, phone, joined, number, staffNumber);
+            Add(line);
         }
     }
 
-    /// <summary>Mints the missing numbers, once every given one is known; answers how many.</summary>
-    public int Finish(bool good)
+    /// <summary>Decides the lines that had to wait, and mints the missing numbers once every given one is known; answers how many.</summary>
+    public int Finish()
     {
-        foreach (var (member, at, month) in good ? _unnumbered : [])
+        foreach (var (line, likely) in _undecided.OrderByDescending(static it => it.Likely[0].Agreements))
         {
-            if (numbers.Mint(month) is { } number)
+            switch (likely.FindAll(it => !_listed.ContainsKey(it.Person.Actor.Member)))
+            {
+                case [var first, var second, ..] when first.Agreements == second.Agreements:
+                    Refuse(line, RosterProblem.PersonThere(line.At.Line));
+                    break;
+                case [var first, ..]:
+                    Update(line, first.Person);
+                    break;
+                default:
+                    Add(line);
+                    break;
+            }
+        }
+
+        foreach (var (member, at, month) in _reading.Problems.Count == 0 ? _unnumbered : [])
+        {
+            if (_numbers.Mint(month) is { } number)
             {
                 Members[member] = Members[member] with { Number = number };
             }
             else
             {
-                problems.Add(RosterProblem.NumbersSpent(at.Line) with { Sheet = at.Sheet });
+                _reading.Problems.Add(RosterProblem.NumbersSpent(at.Line) with { Sheet = at.Sheet });
             }
         }
-        return good ? _unnumbered.Count : 0;
+
+        return _reading.Problems.Count == 0 ? _unnumbered.Count : 0;
     }
 
-    private void Add(
-        int line, RosterNode node, string name, Category category, Relation relation, string? phone, DateOnly? joined, string? number, string? staffNumber)
+    // Whoever has left stands outside the tree.
+    private bool MayUpdate(RosterPerson person) => _tree[person.Actor.Node] is { } node && _options.MayTouch(node);
+
+    private void Update(ListedPerson line, RosterPerson person)
     {
+        if (_listed.TryAdd(person.Actor.Member, line.At))
+        {
+            _listed.TryAdd(KeyOf(line), line.At);
+            _offices.Give(line, _updates.Take(line, person).Actor);
+        }
+        else
+        {
+            Refuse(line, RosterProblem.PersonTwice(line.At, _listed[person.Actor.Member]));
+        }
+    }
+
+    private void Add(ListedPerson line)
+    {
+        var number = Number(line);
+        if (line.Number.Length == 0 || line.Phone is not null)
+        {
+            Once(line);
+        }
+
+        // Who imports somebody gets the first code to the account: nobody brings votes into the own branch.
+        var (node, id) = (line.Node, _options.MintMember());
+        var votes = line.Relation == Relation.Registered || (line.Category == Category.Full && _book.Granting.Contains(node.Id));
+        if (votes && _options.By is { } by && _options.MayTouch(node) && DataRights.AskStanding(by, node.Kind, node.Path) is not null)
+        {
+            Refuse(line, RosterProblem.MemberAbove(line.At.Line));
+        }
+
         if (number is null)
         {
-            // Who has not joined gets the month of being entered.
-            _unnumbered.Add((Members.Count, new RosterPlace(_sheet, line), joined ?? options.Today));
+            // Who has not joined, or nobody knows when, gets the month of being entered.
+            _unnumbered.Add((Members.Count, line.At, line.Joined?.First ?? _options.Today));
         }
-        joined ??= number is not null && RosterWords.HasJoined(category) ? RosterNumbers.MonthOf(number) : null;
-        var id = options.MintMember();
-        for (; _settled < Offices.Count; _settled++)
-        {
-            Offices[_settled] = Offices[_settled] with { Member = id };
-        }
-        Members.Add(new RosterMember(id, number ?? "", name, category, relation, node.Id, joined, phone, null, false) { StaffNumber = staffNumber });
-    }
 
-    // A name alone finds nobody: the number or the phone has to fit too, or else the organisation and the day of joining.
-    private RosterPerson? Present(RosterRow row, RosterColumns columns, string name, RosterNode node)
-    {
-        var key = RegistrationNumber.Parse(columns.Cell(row, RosterColumn.Number), out var number) is null ? number
-            : RosterWords.ToPhone(columns.Cell(row, RosterColumn.Phone)) is { } phone ? RosterBook.PersonKey(name, phone)
-            : RosterBook.PersonKey(name, node.Id, RosterWords.ToDate(columns.Cell(row, RosterColumn.Joined))?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
-        return book.Present.GetValueOrDefault(key) is { } person && person.Actor.Name == name ? person : null;
-    }
+        Members.Add(new RosterMember(id, number ?? "", line.Name, line.Category, line.Relation, node.Id, Joined(line, number), line.Phone, null, false)
+        {
+            StaffNumber = line.StaffNumber, Department = line.Department,
+        });
+        if (line.Posts is { } posts && posts.Posts.Count + posts.Others.Count + posts.Unknown.Count > 0)
+        {
+            _offices.Give(line, new Actor(id, line.Name, line.Category, line.Relation, node.Id, node.Path, []));
+        }
 
-    // Of somebody who is on the roster already, only the 工号 is taken.
-    private void Give(int line, RosterPerson person, string? staffNumber)
-    {
-        if (staffNumber is null || staffNumber == person.StaffNumber)
+        if (!line.SaysCategory)
         {
-            return;
+            _reading.Note("category-usual", "没有注明类别的 {n} 人按正式党员导入", "People without a category are taken for 正式党员: {n}");
         }
-        if (options.By is { } by && AccountRules.AskCode(by, person.Actor) is not null)
+
+        if (_matches.HasNamesake(line))
         {
-            problems.Add(RosterProblem.StaffNumberRight(line));
-        }
-        else if (!_people.TryAdd(person.Actor.Member, new RosterPlace(_sheet, line)))
-        {
-            problems.Add(RosterProblem.PersonTwice(new RosterPlace(_sheet, line), _people[person.Actor.Member]));
-        }
-        else
-        {
-            StaffNumbers[person.Actor.Member] = staffNumber;
+            _reading.Note(
+                "namesake", "{n} 人与名册上的人同名，但其他资料不同，按另一个人导入",
+                "People who have the name of somebody on the roster but other details, and are added: {n}", line.Name);
         }
     }
 
-    private string? StaffNumber(int line, string cell)
-    {
-        var staffNumber = RosterWords.ToStaffNumber(cell);
-        if (staffNumber is null && cell.Length > 0)
-        {
-            problems.Add(RosterWords.IsRounded(cell) ? RosterProblem.Rounded(line, RosterColumn.StaffNumber) : RosterProblem.StaffNumber(line));
-        }
-        return staffNumber;
-    }
+    // One person: the same name and phone, or, without a phone, the same name, day and 工号 in one node.
+    private static string KeyOf(ListedPerson line) =>
+        line.Phone is { } phone ? RosterBook.PersonKey(line.Name, phone) : $"{line.Name}\n{line.Node.Id}\n{line.Joined?.First.DayNumber}\n{line.StaffNumber}";
 
-    // Who imports somebody gets the first code to the account: nobody brings votes into the own branch.
-    private void Enter(int line, RosterNode node, Category category, Relation relation)
+    private void Once(ListedPerson line)
     {
-        var votes = relation == Relation.Registered || (category == Category.Full && book.Granting.Contains(node.Id));
-        if (votes && options.By is { } by && options.MayTouch(node) && DataRights.AskStanding(by, node.Kind, node.Path) is not null)
+        if (KeyOf(line) is var key && !_listed.TryAdd(key, line.At))
         {
-            problems.Add(RosterProblem.MemberAbove(line));
+            Refuse(line, RosterProblem.PersonTwice(line.At, _listed[key]));
+        }
+        else if (line is { Number.Length: > 0, Phone: not null } && _matches.Certain(line with { Number = "" }).Count > 0)
+        {
+            Refuse(line, RosterProblem.OtherNumber(line.At.Line));
         }
     }
 
-    private void Post(int line, RosterPostWord post, RosterNode[] lineage, Category category, Relation relation)
+    private string? Number(ListedPerson line)
     {
-        var node = post switch
+        var number = "";
+        var problem = line.Number.Length == 0 ? null
+            : TableText.IsRounded(line.Number) ? TableProblem.Rounded(line.At.Line, RosterColumn.Number)
+            : _numbers.Give(line.Number, line.At, out number);
+        if (problem is not null)
         {
-            { Name: { } whose } => Array.FindLast(lineage, at => at.Name == whose),
-            { Kind: { } kind } => Array.FindLast(lineage, at => at.Kind == kind),
-            _ => lineage[^1],
-        };
-        if (node is null)
-        {
-            problems.Add(RosterProblem.PostPlace(line));
+            Refuse(line, problem);
         }
-        else if (!options.MayTouch(node))
-        {
-            problems.Add(RosterProblem.PathScope(line));
-        }
-        else if (options.By is { } by && OfficeRules.AskPost(by, post.Role, node.Kind, node.Path, category, relation) is { } refusal)
-        {
-            problems.Add(RosterProblem.PostRight(line, refusal));
-        }
-        else if (category != Category.Full && RosterPost.NeedsFullMember(post.Role))
-        {
-            problems.Add(RosterProblem.PostStanding(line));
-        }
-        else if (post.Role == Role.Secretary && (book.Secretaries.Contains(node.Id) || !_secretaries.Add(node.Id)))
-        {
-            problems.Add(RosterProblem.SecretaryTwice(line));
-        }
-        else
-        {
-            Offices.Add(new RosterOffice("", post.Role, node.Id));
-        }
+
+        return problem is null && line.Number.Length > 0 ? number : null;
     }
 
-    // One person: the same name and phone, or, without phone and number, the same name and day in one node.
-    private void Once(int line, string name, string? phone, string? number, RosterNode node, DateOnly? joined)
+    private DateOnly? Joined(ListedPerson line, string? number)
     {
-        var key = phone is not null ? RosterBook.PersonKey(name, phone)
-            : number is null ? RosterBook.PersonKey(name, node.Id, joined?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture)) : null;
-        if (key is null)
+        var month = number is null ? null : RosterNumbers.MonthOf(number);
+        if (line.Joined is { First: var day })
         {
-            return;
-        }
-        if (book.People.Contains(key))
-        {
-            problems.Add(phone is not null ? RosterProblem.PersonKnown(line) : RosterProblem.PersonThere(line));
-        }
-        else if (!_people.TryAdd(key, new RosterPlace(_sheet, line)))
-        {
-            problems.Add(RosterProblem.PersonTwice(new RosterPlace(_sheet, line), _people[key]));
-        }
-    }
+            if (month is { } other && (other.Year, other.Month) != (day.Year, day.Month))
+            {
+                _reading.Note(
+                    "number-month", "{n} 人登记号码里的年月与入党日期不同，两项都照原样导入",
+                    "People whose registration number tells another month than their day of joining; both are kept: {n}", line.Name);
+            }
 
-    private string? Required(RosterRow row, RosterColumns columns, RosterColumn column)
-    {
-        var cell = columns.Cell(row, column);
-        if (cell.Length is 0 or > RosterSheet.CellMost || RosterText.HasHidden(cell))
-        {
-            problems.Add(cell.Length == 0 ? RosterProblem.Blank(row.Line, column)
-                : cell.Length > RosterSheet.CellMost ? RosterProblem.TooLong(row.Line, column, RosterSheet.CellMost)
-                : RosterProblem.Hidden(row.Line, column));
-            return null;
+            return day;
         }
-        return cell;
-    }
 
-    private string? Name(RosterRow row, RosterColumns columns)
-    {
-        if (Required(row, columns, RosterColumn.Name) is not { } cell)
+        if (!RosterWords.HasJoined(line.Category))
         {
             return null;
         }
-        var name = RosterWords.ToName(cell);
-        if (name is null || name.EnumerateRunes().Count() > NameMost)
+
+        if (month is null || line.IsJoinedUnknown)
         {
-            problems.Add(name is null ? RosterProblem.Name(row.Line) : RosterProblem.TooLong(row.Line, RosterColumn.Name, NameMost));
+            _reading.Note("joined-unknown", "{n} 人没有入党日期，以后可以再导入补上", "People without a day of joining, which a later import can add: {n}");
             return null;
         }
-        return name;
+
+        _reading.Note("joined-by-number", "{n} 人的入党年月取自登记号码", "People whose month of joining is taken from their registration number: {n}");
+        return month;
     }
 
-    private T? Word<T>(RosterRow row, RosterColumns columns, RosterColumn column, Func<string, T?> read)
-        where T : struct
-    {
-        if (Required(row, columns, column) is not { } cell)
-        {
-            return null;
-        }
-        var word = read(cell);
-        if (word is null)
-        {
-            problems.Add(RosterProblem.Word(row.Line, column));
-        }
-        return word;
-    }
-
-    private string? Phone(int line, string cell)
-    {
-        if (cell.Length == 0)
-        {
-            return null;
-        }
-        var phone = RosterWords.ToPhone(cell);
-        if (phone is null)
-        {
-            problems.Add(RosterWords.IsRounded(cell) ? RosterProblem.Rounded(line, RosterColumn.Phone) : RosterProblem.Phone(line));
-        }
-        return phone;
-    }
-
-    private DateOnly? Joined(int line, string cell, Category? category)
-    {
-        if (cell.Length == 0)
-        {
-            return null;
-        }
-        var joined = RosterWords.ToDate(cell);
-        var problem = joined is null ? RosterProblem.Date(line)
-            : joined > options.Today ? RosterProblem.Future(line)
-            : joined < RosterWords.Earliest ? RosterProblem.Early(line)
-            : category is { } kind && !RosterWords.HasJoined(kind) ? RosterProblem.NotJoined(line)
-            : null;
-        if (problem is null)
-        {
-            return joined;
-        }
-        problems.Add(problem);
-        return null;
-    }
-
-    private string? Number(int line, string cell, DateOnly? joined)
-    {
-        if (cell.Length == 0)
-        {
-            return null;
-        }
-        if (RosterWords.IsRounded(cell))
-        {
-            problems.Add(RosterProblem.Rounded(line, RosterColumn.Number));
-            return null;
-        }
-        var problem = numbers.Give(cell, joined, new RosterPlace(_sheet, line), out var number);
-        if (problem is null)
-        {
-            return number;
-        }
-        problems.Add(problem);
-        return null;
-    }
+    private void Refuse(ListedPerson line, TableProblem problem) => _reading.Problems.Add(problem with { Sheet = line.At.Sheet });
 }

@@ -1,50 +1,57 @@
+using Grains.Tables;
+
 namespace Grains.Organisation;
 
 /// <summary>The tree while a roster is read: what exists, what the roster adds. One root, as a hub serves one tenant.</summary>
 internal sealed class RosterTree
 {
     private readonly Dictionary<(string Parent, string Name), RosterNode> _byPlace = [];
-    private readonly Dictionary<string, RosterNode[]> _lineages = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, RosterNode> _byId = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _added = new(StringComparer.Ordinal);
     private readonly Func<string> _mint;
     private readonly HashSet<string> _declared = [];
-    private RosterNode? _root;
+    /// <summary>Ids by <see cref="RosterPath.Likeness"/>; made when a name is first looked for.</summary>
+    private Dictionary<string, List<string>>? _byLikeness;
 
     public RosterTree(IReadOnlyList<NodeRow> existing, Func<string> mint)
     {
         _mint = mint;
         foreach (var row in existing)
         {
-            var node = new RosterNode(row.Id, row.Parent, row.Kind, row.Name, row.Path);
-            _byPlace[(row.Parent ?? "", row.Name)] = node;
-            _root = row.Parent is null ? node : _root;
+            Enter(new RosterNode(row.Id, row.Parent, row.Kind, row.Name, row.Path));
         }
     }
+
+    public RosterNode? Root { get; private set; }
 
     /// <summary>New nodes, parents first.</summary>
     public List<RosterNode> Added { get; } = [];
 
-    /// <summary>The node of a path that exists or was added; null where there is none.</summary>
-    public RosterNode? Known(string path)
+    public RosterNode? this[string? id] => _byId.GetValueOrDefault(id ?? "");
+
+    /// <summary>The node at these levels from the root, if it exists or was added.</summary>
+    public RosterNode? Known(IEnumerable<RosterLevel> levels)
     {
         RosterNode? node = null;
-        foreach (var level in RosterPath.Split(path))
-        {
-            if (!_byPlace.TryGetValue((node?.Id ?? "", level.Name), out node))
-            {
-                return null;
-            }
-        }
-        return node;
+        return levels.All(level => (node = Child(node, level.Name)) is not null) ? node : null;
     }
 
-    /// <summary>Replaces an added node by one that says more about it.</summary>
-    public void Put(RosterNode node)
+    /// <summary>The nodes of that name; where there is none, those of which it is another spelling.</summary>
+    public List<RosterNode> Named(string name)
     {
-        Added[_added[node.Id]] = node;
-        _byPlace[(node.Parent ?? "", node.Name)] = node;
-        _lineages.Clear();
+        _byLikeness ??= _byId.Values.GroupBy(static it => RosterPath.Likeness(it.Name))
+            .ToDictionary(static it => it.Key, static it => it.Select(static node => node.Id).ToList());
+        List<RosterNode> alike = [.. _byLikeness.GetValueOrDefault(RosterPath.Likeness(name), []).Select(id => _byId[id])];
+        return alike.FindAll(it => Key(it.Name) == Key(name)) is { Count: > 0 } same ? same : alike;
     }
+
+    /// <summary>From the root down to the node.</summary>
+    public RosterNode[] Lineage(RosterNode node) => [.. node.Path.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(id => _byId[id])];
+
+    public string PathOf(RosterNode node) => string.Join('/', Lineage(node).Select(static it => it.Name));
+
+    /// <summary>Replaces an added node by one that says more about it.</summary>
+    public void Put(RosterNode node) => Enter(Added[_added[node.Id]] = node);
 
     public bool IsAdded(RosterNode node) => _added.ContainsKey(node.Id);
 
@@ -56,13 +63,8 @@ internal sealed class RosterTree
     /// which are added to <paramref name="problems"/>.
     /// </summary>
     /// <param name="kind">Kind of the last node where the file says it; it counts before what the name tells.</param>
-    public RosterNode[]? Find(string path, int line, List<RosterProblem> problems, NodeKind? kind = null)
+    public RosterNode[]? Find(RosterLevel[] levels, int line, List<TableProblem> problems, NodeKind? kind = null)
     {
-        if (_lineages.TryGetValue(path, out var known))
-        {
-            return known;
-        }
-        var levels = RosterPath.Split(path);
         if (levels.Length > RosterPath.DepthMost || levels.Any(level => level.Name.Length == 0))
         {
             problems.Add(RosterProblem.PathShape(line));
@@ -86,11 +88,11 @@ internal sealed class RosterTree
         {
             _declared.Add(lineage[^1].Id);
         }
-        return _lineages[path] = lineage;
+        return lineage;
     }
 
     // Nothing is added while any level is wrong: a half-built path would hide the next line's conflict.
-    private RosterProblem? Judge(RosterLevel[] levels, int line)
+    private TableProblem? Judge(RosterLevel[] levels, int line)
     {
         RosterNode? parent = null;
         NodeKind? above = null;
@@ -98,8 +100,8 @@ internal sealed class RosterTree
         for (var level = 0; level < levels.Length; level++)
         {
             var (name, kind) = levels[level];
-            var there = known && _byPlace.TryGetValue((parent?.Id ?? "", name), out var node) ? node : null;
-            if (level == 0 && there is null && _root is not null)
+            var there = known ? Child(parent, name) : null;
+            if (level == 0 && there is null && Root is not null)
             {
                 return RosterProblem.PathRoot(line);
             }
@@ -127,16 +129,30 @@ internal sealed class RosterTree
 
     private RosterNode Take(RosterNode? parent, RosterLevel level)
     {
-        if (_byPlace.TryGetValue((parent?.Id ?? "", level.Name), out var there))
+        if (Child(parent, level.Name) is { } there)
         {
             return there;
         }
         var id = _mint();
         var node = new RosterNode(id, parent?.Id, level.Kind!.Value, level.Name, $"{parent?.Path ?? "/"}{id}/");
-        _byPlace[(parent?.Id ?? "", level.Name)] = node;
-        _root ??= node;
+        Enter(node);
         _added[id] = Added.Count;
         Added.Add(node);
+        if (_byLikeness is not null && RosterPath.Likeness(node.Name) is var likeness)
+        {
+            _byLikeness[likeness] = [.. _byLikeness.GetValueOrDefault(likeness, []), id];
+        }
         return node;
     }
+
+    private RosterNode? Child(RosterNode? parent, string name) => _byPlace.GetValueOrDefault((parent?.Id ?? "", Key(name)));
+
+    private void Enter(RosterNode node)
+    {
+        _byPlace[(node.Parent ?? "", Key(node.Name))] = _byId[node.Id] = node;
+        Root = node.Parent is null ? node : Root;
+    }
+
+    // Full-width brackets and stray spaces make no other organisation.
+    private static string Key(string name) => TableText.Squeeze(RosterPath.AsLevel(name));
 }

@@ -1,31 +1,30 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Grains.Rules;
+using Grains.Tables;
 
 namespace Grains.Organisation;
 
 /// <summary>The words of a roster's cells, tidied before: category, relation, dates and phones in the forms offices use.</summary>
-public static class RosterWords
+public static partial class RosterWords
 {
     /// <summary>No one joined before the Party was founded.</summary>
     public static readonly DateOnly Earliest = new(1921, 7, 1);
 
-    private static readonly string[] DayForms =
-        ["yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyy年M月d日", "yyyyMMdd"];
-
-    private static readonly string[] MonthForms =
-        ["yyyy-M", "yyyy/M", "yyyy.M", "yyyy年M月", "yyyyMM"];
+    /// <summary>What an export writes for a day of joining that the hub doesn't know.</summary>
+    public const string Unknown = "不详";
 
     // The first word is the one that exports write.
     private static readonly Dictionary<Category, string[]> Categories = new()
     {
-        [Category.Full] = ["正式党员", "党员", "中共党员", "正式"],
-        [Category.Probationary] = ["预备党员", "中共预备党员", "预备"],
+        [Category.Full] = ["正式党员", "党员", "中共党员", "正式", "党员正式", "共产党员", "已转正"],
+        [Category.Probationary] = ["预备党员", "中共预备党员", "预备", "党员预备", "预备期", "预备期党员"],
         [Category.Disciplined] = ["留党察看", "留党察看党员"],
         [Category.Activist] = ["入党积极分子", "积极分子"],
         [Category.Applicant] = ["入党申请人", "申请人"],
-        [Category.Candidate] = ["发展对象"],
+        [Category.Candidate] = ["发展对象", "党员发展对象", "重点发展对象"],
         [Category.SeatHolder] = ["席位", "企业负责人"],
-        [Category.Guest] = ["来宾", "群众", "职工", "企业职工"],
+        [Category.Guest] = ["来宾", "群众", "职工", "企业职工", "共青团员", "团员"],
         [Category.Instructor] = ["党建指导员", "指导员"],
     };
 
@@ -41,7 +40,11 @@ public static class RosterWords
         [NodeKind.Grid] = ["网格", "党建网格"],
     };
 
-    public static Category? ToCategory(string word) => Find(Categories, word);
+    /// <summary>Also of 中共正式党员, 退休党员 and 党员(预备); null where the word names none.</summary>
+    public static Category? ToCategory(string word) => Find(Categories, word) ?? Find(Categories, NoCategory().Replace(word, ""));
+
+    /// <summary>True for a cell that only says whether somebody still works, such as 在职.</summary>
+    public static bool SaysNoCategory(string word) => NoCategory().Replace(word, "") is "" or "人员";
 
     /// <summary>The kind of an organisation; null where the word is none.</summary>
     public static NodeKind? ToKind(string word) => Find(Kinds, word);
@@ -71,7 +74,7 @@ public static class RosterWords
     {
         var plain = word.Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal)
             .Replace("-", "", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal);
-        if (plain is "" or "在册" or "在册党员" or "正式关系")
+        if (plain is "" or "在册" or "在册党员" or "正式关系" or "正常" or "正式组织关系" or "本支部" or "在本支部" or "已转入")
         {
             return Relation.Registered;
         }
@@ -95,15 +98,7 @@ public static class RosterWords
     }
 
     /// <summary>A day; a bare month means its first day. Null where it is no date.</summary>
-    public static DateOnly? ToDate(string word)
-    {
-        // Spreadsheets append a midnight to dates.
-        var midnight = word.IndexOf(" 0:00", StringComparison.Ordinal) is var at and > 0 ? word[..at]
-            : word.EndsWith(" 00:00:00", StringComparison.Ordinal) ? word[..^9] : word;
-        var plain = midnight.Replace(" ", "", StringComparison.Ordinal);
-        return DateOnly.TryParseExact(plain, DayForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            || DateOnly.TryParseExact(plain, MonthForms, CultureInfo.InvariantCulture, DateTimeStyles.None, out day) ? day : null;
-    }
+    public static DateOnly? ToDate(string word) => TableDate.Read(word) is { IsInOneMonth: true } date ? date.First : null;
 
     /// <summary>
     /// A phone number without blanks and hyphens: a mobile (11 digits from 13 to 19, with or without +86 or 0086), a landline
@@ -111,7 +106,8 @@ public static class RosterWords
     /// </summary>
     public static string? ToPhone(string word)
     {
-        var plain = RosterText.Compact(word).Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal);
+        var plain = !word.AsSpan().ContainsAnyExceptInRange('0', '9') ? word : string.Concat(word.Where(static c =>
+            c is not ('(' or ')' or ' ' or '\t') && char.GetUnicodeCategory(c) is not (UnicodeCategory.Format or UnicodeCategory.DashPunctuation)));
         plain = plain.StartsWith("+86", StringComparison.Ordinal) ? plain[3..]
             : plain.StartsWith("0086", StringComparison.Ordinal) ? plain[4..]
             : plain.Length == 13 && plain.StartsWith("86", StringComparison.Ordinal) ? plain[2..] : plain;
@@ -130,26 +126,48 @@ public static class RosterWords
         return good ? plain : null;
     }
 
-    /// <summary>As <see cref="ToPhone"/>, for text straight from a keyboard, which may be full-width.</summary>
-    public static string? ToTypedPhone(string? typed) => ToPhone(string.Concat(Text.PlainText.HalfWidth(typed ?? "").Where(static c => !char.IsWhiteSpace(c))));
+    /// <summary>As <see cref="ToPhone"/>, for text that was typed or pasted: it may be full-width, and hold invisible marks.</summary>
+    public static string? ToTypedPhone(string? typed) =>
+        ToPhone(string.Concat(Text.PlainText.HalfWidth(typed ?? "").Where(static c => !char.IsWhiteSpace(c))));
+
+    /// <summary>The numbers in a cell that lists several, or puts a word before one; mobiles first.</summary>
+    public static List<string> ToPhones(string cell) =>
+    [
+        .. Dialled().Matches(cell).Select(static it => ToPhone(it.Value)).OfType<string>().OrderBy(static it => it[0] != '1'),
+    ];
 
     /// <summary>A 工号 in the one form in which it is compared: up to 32 upper-case letters, digits and <c>-_./</c>. Null where it is none.</summary>
     public static string? ToStaffNumber(string? typed) =>
         Text.PlainText.HalfWidth(typed ?? "").Trim() is { Length: > 0 and <= 32 } plain && plain.All(static c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or '/')
             ? plain.ToUpperInvariant() : null;
 
-    /// <summary>1.38E+10: the spreadsheet has thrown digits away.</summary>
-    public static bool IsRounded(string word) =>
-        word.Length > 3 && char.IsAsciiDigit(word[0]) && word.Contains("E+", StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>A name; blanks that align two-character names are taken out. Null where it holds digits or signs.</summary>
+    /// <summary>
+    /// A name as it was written; null where it holds digits or signs. In a Chinese name, the blanks that align two characters
+    /// are taken out and every kind of dot between its parts is ·. A word in brackets that tells namesakes apart stays.
+    /// </summary>
     public static string? ToName(string word)
     {
-        var name = word.Any(c => c is >= '\u3400' and <= '\u9FFF') ? word.Replace(" ", "", StringComparison.Ordinal) : word;
-        return name.EnumerateRunes().All(rune => System.Text.Rune.IsLetter(rune)
-            || rune.Value is ' ' or '·' or '•' or '.' or '-' or '\'' or '’'
-            || System.Text.Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark) ? name : null;
+        if (word.Length > 0 && !word.AsSpan().ContainsAnyExceptInRange('\u4E00', '\u9FFF'))
+        {
+            return word;
+        }
+
+        var name = word.Any(static c => c is >= '\u3400' and <= '\u9FFF')
+            ? string.Concat(word.Where(static c => !char.IsWhiteSpace(c)).Select(static c => "・•．.‧∙⋅･●▪".Contains(c) ? '·' : c)) : word;
+        // Older systems keep rare characters in the private use area.
+        return Bracketed().Replace(name, "").EnumerateRunes().All(static rune => System.Text.Rune.IsLetter(rune)
+            || rune.Value is ' ' or '·' or '•' or '.' or '-' or '\'' or '’' or '〇'
+            || System.Text.Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark or UnicodeCategory.PrivateUse) ? name : null;
     }
+
+    [GeneratedRegex(@"(?<=.)[(（][\p{L}，、]{1,10}[)）]$")]
+    private static partial Regex Bracketed();
+
+    [GeneratedRegex(@"(?<![0-9])((\+|00)?86[ -]?)?(1[0-9]{2}[ -]?[0-9]{4}[ -]?[0-9]{4}|\(?0[0-9]{2,3}\)?[ -]?[0-9]{7,8})(?![0-9])")]
+    private static partial Regex Dialled();
+
+    [GeneratedRegex("中国共产党|中共|在职|在岗|离退休|退休|离休|流动|在册|[() ]")]
+    private static partial Regex NoCategory();
 
     private static T? Find<T>(Dictionary<T, string[]> known, string word) where T : struct
     {

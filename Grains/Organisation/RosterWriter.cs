@@ -36,7 +36,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     private const int Chunk = 500;
 
     private static readonly BulkTable Nodes = new("node", "id, parent, sector_parent, kind, name, path, region, created_at");
-    private static readonly BulkTable Members = new("member", "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at");
+    private static readonly BulkTable Members = new("member", "id, number, name, category, relation, phone, joined_on, node, created_at, staff_number, staff_by, staff_at, department");
     private static readonly BulkTable Memberships = new("membership", "member, node, since");
     private static readonly BulkTable Offices = new("office", "member, node, role, since");
     private static readonly BulkTable Credentials = new("credential", "member, hash, must_change, failures");
@@ -82,12 +82,8 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     [
                         member.Id, member.Number, member.Name, Names.Of(member.Category), Names.Of(member.Relation),
                         member.Phone, member.Joined?.Text(), member.Node, now, member.StaffNumber, member.StaffNumber is null ? null : officer, member.StaffNumber is null ? null : now,
+                        member.Department,
                     ]);
-                    foreach (var (member, staffNumber) in plan.StaffNumbers)
-                    {
-                        await transaction.Execute($"update member set staff_number = {staffNumber}, staff_by = {officer}, staff_at = {now} where id = {member}");
-                    }
-
                     await Write("", Memberships, plan.Members, member => [member.Id, member.Node, now]);
                     await Write("credentials", Credentials, credentials, member => [member.Id, member.CredentialHash, member.MustChange.Bit(), 0L]);
                     string[] coded = officer is null ? [] : [.. credentials.Select(static member => member.Id)];
@@ -97,6 +93,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     // Offices and enterprises stand below: others write their keys in that order, too, and would wait in a circle.
                     await database.OrderAsync(connection, transaction, cancellation);
                     var version = await EnterAsync(plan, transaction, cancellation);
+                    await RosterUpdates.WriteAsync(database, transaction, plan, act, now.Moment());
                     await Write("offices", Offices, plan.Offices, office => [office.Member, office.Node, Names.Of(office.Role), now]);
                     await Write("enterprises", Enterprises, plan.Enterprises, one =>
                         [one.Id, one.Name, one.Region, one.Industry, (long)one.Staff, "Active", one.Node, Names.Of(one.Cover), now, Names.Of(one.Kind), one.Large ? 1L : 0L]);
@@ -192,7 +189,8 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
         var counts = string.Create(
             CultureInfo.InvariantCulture, $"nodes {plan.Nodes.Count}, members {plan.Members.Count}, posts {plan.Offices.Count}");
         counts += plan.Enterprises.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", enterprises {plan.Enterprises.Count}");
-        counts += plan.StaffNumbers.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", staff numbers {plan.StaffNumbers.Count}");
+        counts += plan.StaffNumbers == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", staff numbers {plan.StaffNumbers}");
+        counts += plan.Updates.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", updated {plan.Updates.Count}");
         await transaction.Execute($"""
             insert into organisation_change (at, kind, subject, version, cause, source, actor)
             values ({now}, 'Recount', {root}, {version}, 'import', {act.Command?.Id ?? ""}, {act.Actor})
@@ -217,6 +215,11 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
             yield return (new AuditFact(now, actor, ImportActions.Branch, node, detail), node);
         }
 
+        foreach (var (_, updated) in plan.Updates)
+        {
+            yield return (new AuditFact(now, actor, ImportActions.Update, updated.Actor.Member, ""), updated.Actor.Node);
+        }
+
         foreach (var office in plan.Offices)
         {
             yield return (
@@ -230,7 +233,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
     {
         var node = plan.Members.Select(static member => member.Node).Concat(plan.Offices.Select(static office => office.Node))
             .Concat(plan.Enterprises.Select(static enterprise => enterprise.Node)).FirstOrDefault();
-        node ??= await transaction.Query<string>($"select node from member where id = {plan.StaffNumbers.Keys.FirstOrDefault() ?? ""}") is [var home] ? home : null;
+        node ??= plan.Updates.Select(static update => update.Now.Actor.Node).FirstOrDefault();
         var path = plan.Nodes.Count > 0 ? plan.Nodes[0].Path
             : await transaction.Query<string>($"select path from node where id = {node ?? ""}") is [var found, ..] ? found : null;
         return path?.Split('/', StringSplitOptions.RemoveEmptyEntries)[0];
@@ -241,5 +244,6 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
 public static class ImportActions
 {
     public const string Branch = "import.branch";
+    public const string Update = "import.update";
     public const string Write = "import.write";
 }

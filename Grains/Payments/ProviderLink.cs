@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
-using Grains.Organisation;
+using Grains.Tables.Formats;
 
 namespace Grains.Payments;
 
@@ -34,7 +34,7 @@ internal sealed class ProviderLink(Merchant merchant, HttpClient http, TimeProvi
     public static IEnumerable<Func<string, string>> Table(string csv)
     {
         Dictionary<string, int>? columns = null;
-        foreach (var (_, cells) in RosterSheet.Read(csv, ',').Where(static row => !row.IsBlank && !row.Cells[0].StartsWith('#')))
+        foreach (var (_, cells) in DelimitedText.Read(csv, ',').Where(static row => !row.IsBlank && !row.Cells[0].StartsWith('#')))
         {
             if (columns is null)
             {

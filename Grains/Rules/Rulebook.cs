@@ -533,7 +533,7 @@ public static class Rulebook
     public static readonly Refusal DuesChannel = new("dues.channel", "这里不能用这种方式支付，请换一种，或交给财务。", "You can't pay this way here. Choose another way, or pay the finance officer.", 400);
     public static readonly Refusal DuesConsent = new("dues.consent", "逾期超过六个月的党费，要先经书记同意才能补交。", "Months that are over six months late need the secretary's consent first.");
     public static readonly Refusal DuesDispute = new("dues.dispute", "只有 30 天内的现金收据可以提出异议，其他情况请找财务。", "You can object to a cash receipt for 30 days. For anything else, ask the finance officer.");
-    public static readonly Refusal DuesFile = new("dues.file", "无法读取这个文件，请另存为 XLSX 或 CSV。", "This file can't be read. Please save it as XLSX or CSV.", 400);
+    public static readonly Refusal DuesFile = new("dues.file", "无法读取这个文件。", "This file can't be read.", 400);
     public static readonly Refusal DuesLink = new("dues.link", "这个代交链接已经用过或已过期。", "This payment link has been used or has expired.", 404);
     public static readonly Refusal DuesLocked = new("dues.locked", "你的登录码经过别人的手。请先找另一位负责人（财务、书记或副书记）确认是你本人，再办理党费和经费。", "An officer has seen your sign-in code. Before you deal with dues or funds, please ask another one (a finance officer, secretary or deputy) to confirm that it's you.", 403);
     public static readonly Refusal DuesNote = new("dues.note", "请写明情况，最多 200 个字。", "Please add a note of at most 200 characters.", 400);
@@ -621,12 +621,12 @@ public static class Rulebook
     public static readonly Refusal DataFilings = new("data.filings", "备案由书记、副书记和组织委员查阅。你自己的数字在“我的学习”里。", "Only secretaries, deputies and organisation officers can read filings. Your own figures are under Me.", 403);
     public static readonly Refusal DataNumbers = new("data.numbers", "只有书记和组织委员可以导出登记号码。", "Only the secretary and the organisation officer can export registration numbers.", 403);
     public static readonly Refusal DataAudit = new("data.audit", "只有本组织或上级组织的书记、纪检委员可以查阅审计记录。", "Only the secretary or discipline officer of this organisation or one above it can read its audit.", 403);
-    public static readonly Refusal ImportFile = new("import.file", "文件不是可读取的表格：请用 XLSX，或 UTF-8、GB18030 编码的 CSV，不超过 64 MB。", "The file cannot be read as a table: send XLSX, or CSV in UTF-8 or GB18030, of at most 64 MB.", 400);
+    public static readonly Refusal ImportFile = new("import.file", "文件不是可读取的表格。", "The file cannot be read as a table.", 400);
     public static readonly Refusal ImportChanged = new("import.changed", "文件与检查时不同，请重新检查。", "The file has changed since it was checked. Please check it again.");
     public static readonly Refusal ImportRunning = new("import.running", "另一项导入正在进行，请稍后再试。", "Another import is running; please try again shortly.");
     public static readonly Refusal ImportRegion = new("import.region", "地区代码应为 6 位数字，首位不为 0。", "A region code has six digits, of which the first is not 0.", 400);
     public static readonly Refusal ImportCollides = new("import.collides", "检查之后名册有了变化，与文件冲突；没有导入任何内容，请重新检查。", "The rolls have changed since the check and now conflict with the file. Nothing was imported; please check again.");
-    public static readonly Refusal ImportTree = new("import.tree", "检查之后，文件涉及的组织有了变动；没有导入任何内容，请重新检查。", "Organisations in the file have changed since the check. Nothing was imported; please check again.");
+    public static readonly Refusal ImportTree = new("import.tree", "检查之后，文件涉及的组织或人员有了变动；没有导入任何内容，请重新检查。", "Organisations or people in the file have changed since the check. Nothing was imported; please check again.");
     public static readonly Refusal CorrectionFigure = new("correction.figure", "这个数字超出了可能的范围，或格式不对：次数填整数，学时以 0.5 为单位。", "This figure is out of range or malformed. Counts are whole numbers, and hours go in steps of 0.5.", 400);
     public static readonly Refusal CorrectionValue = new("correction.value", "更正内容的格式不对，例如手机号应为 11 位。", "The corrected value is malformed: a mobile number, for example, has 11 digits.", 400);
     public static readonly Refusal CorrectionReason = new("correction.reason", "请写明理由，最多 500 个字。", "A reason is needed, at most 500 characters.", 400);
@@ -771,7 +771,7 @@ public static class Rulebook
     public static readonly Refusal VenuePlan = new("venue.plan", "请填写名称、地址（各不超过 60 个字）、开放时间和正确的经纬度。", "Fill in a name and an address of at most 60 characters each, the hours, and a valid latitude and longitude.", 400);
     public static readonly Refusal VenuePlace = new("venue.place", "请填写登记地址（不超过 60 个字）和正确的经纬度。", "Fill in the registered address, in at most 60 characters, and a valid latitude and longitude.", 400);
     public static readonly Refusal VenueSystem = new("venue.system", "请说明坐标系：WGS-84、GCJ-02 或 BD-09，它们相差几百米。", "Name the coordinate system: WGS-84, GCJ-02 or BD-09. They are hundreds of metres apart.", 400);
-    public static readonly Refusal VenueFile = new("venue.file", "没有导入。表格第一行是列名，要有名称、地址、纬度、经度；名称不能重复，最多 1000 行、1 MB。", "Nothing was imported. The first row names the columns, among them name, address, latitude and longitude. Each name stands once, in at most 1,000 rows and 1 MB.", 400);
+    public static readonly Refusal VenueFile = new("venue.file", "没有导入任何场地。", "No venue was imported.", 400);
     public static readonly Refusal VenueChanged = new("venue.changed", "有人刚刚改过，请看过最新内容再改。", "Somebody has just changed this. Look at it again first.");
     public static readonly Refusal VenueClosure = new("venue.closure", "请从今天或以后选择关闭的日期，并写明原因（不超过 60 个字）。", "Choose days from today on, and give a reason of at most 60 characters.", 400);
     public static readonly Refusal VenueCircle = new("venue.circle", "半径在 100 至 10000 米之间，并请写明依据。", "The radius is between 100 and 10,000 metres, and needs its source.", 400);
@@ -945,7 +945,7 @@ public static class Rulebook
     public static readonly Refusal TaskPost = new("task.post", "牵头和配合岗位须是本组织或下级组织的岗位，配合岗位最多 10 个。", "Leading and supporting posts belong to this organisation or one below it, with at most 10 supporting.", 400);
     public static readonly Refusal TaskProof = new("task.proof", "请选择凭据：目录里的比率和 0.1% 到 100% 的目标，或者 1 到 999 次的事实，或者书面说明。", "Choose a proof: a ratio from the catalogue with a target from 0.1 to 100 %, a fact that happens 1 to 999 times, or a written account.", 400);
     public static readonly Refusal TaskBookSize = new("task.size", "一本任务书最多 500 项举措。", "A task book has at most 500 measures.", 400);
-    public static readonly Refusal TaskFile = new("task.file", "读不了这个文件。请按模板填写 XLSX，不超过 2 MB。", "This file cannot be read. Use the XLSX template, up to 2 MB.", 400);
+    public static readonly Refusal TaskFile = new("task.file", "读不了这个文件。", "This file cannot be read.", 400);
     public static readonly Refusal IssuerOnly = new("task.issuer-only", "只有下达任务的人可以这样做。", "Only the issuer can do this.", 403);
     public static readonly Refusal TaskOwnerOnly = new("task.owner-only", "只有牵头人可以提交说明。", "Only the holder of the leading post can hand in an account.", 403);
     public static readonly Refusal TaskOwnAccount = new("task.own-account", "自己提交的说明须由别人认定。", "Somebody else has to accept an account that you handed in.", 403);

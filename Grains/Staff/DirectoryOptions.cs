@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Grains.Inbox;
 using Grains.Settings;
+using Grains.Tables;
 
 namespace Grains.Staff;
 
@@ -44,8 +45,11 @@ public sealed partial class DirectoryOptions : IChannelSettings
     /// <summary>The same for the <c>open_id</c> in 飞书.</summary>
     public string FeishuAttribute { get; set; } = "";
 
-    /// <summary>A CSV file of all staff, instead of a server.</summary>
+    /// <summary>A table of all staff (XLSX, XLS, ET or CSV), instead of a server.</summary>
     public string File { get; set; } = "";
+
+    /// <summary>What columns of the file are, where their headings do not say it: <c>卡号=工号;备注=状态</c>.</summary>
+    public string Columns { get; set; } = "";
 
     /// <summary>When it is read, every night.</summary>
     public TimeOnly At { get; set; } = new(2, 0);
@@ -55,17 +59,17 @@ public sealed partial class DirectoryOptions : IChannelSettings
     internal string[] Attributes => [.. new[] { StaffAttribute, NameAttribute, PhoneAttribute, WeComAttribute, DingTalkAttribute, FeishuAttribute }.Where(static it => it.Length > 0)];
 
     /// <summary>Lets every entry pass by, and blocks until the last has.</summary>
+    /// <returns>How the file was read; null for a server.</returns>
     /// <exception cref="IncompleteException">Whatever kept it from the last entry.</exception>
-    internal void Read(DateTimeOffset now, Action<Employee> take)
+    internal TablePreview? Read(DateTimeOffset now, Action<Employee> take)
     {
         if (Url is null)
         {
-            FileStaff.Read(File, take);
+            return FileStaff.Read(File, Columns, take);
         }
-        else
-        {
-            LdapStaff.Read(this, now, take);
-        }
+
+        LdapStaff.Read(this, now, take);
+        return null;
     }
 
     IEnumerable<string> IChannelSettings.Faults(string name)
@@ -84,6 +88,11 @@ public sealed partial class DirectoryOptions : IChannelSettings
         if (Url is not null && File.Length > 0)
         {
             yield return $"{name}:{nameof(Url)} and {name}:{nameof(File)} exclude each other";
+        }
+
+        if (FileStaff.Choices(Columns).Contains(null))
+        {
+            yield return $"{name}:{nameof(Columns)} is written like 卡号=工号;备注=状态";
         }
 
         foreach (var attribute in Attributes.Append(StaffAttribute).Distinct().Where(static it => !Attribute().IsMatch(it)))
@@ -107,7 +116,7 @@ public enum DirectoryFault
     Limit,
     /// <summary>The server refused the search.</summary>
     Search,
-    /// <summary>The file cannot be read to its end, or has no column 工号.</summary>
+    /// <summary>The file cannot be read to its end, has no column 工号, or has a line that could be misread.</summary>
     File,
     /// <summary>Not one entry has a 工号.</summary>
     Empty,
@@ -126,4 +135,7 @@ internal sealed record Employee(string StaffNumber, bool IsDisabled, string Name
 internal sealed class IncompleteException(DirectoryFault fault, Exception? inner = null) : Exception(fault.ToString(), inner)
 {
     public DirectoryFault Fault => fault;
+
+    /// <summary>How far a file was read, and what is wrong with it.</summary>
+    public TablePreview? Reading { get; init; }
 }

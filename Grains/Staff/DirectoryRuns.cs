@@ -1,9 +1,12 @@
 using System.Data.Common;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Clock;
 using Grains.Inbox;
 using Grains.Operators;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Time;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -35,7 +38,16 @@ public enum RunState
 /// <param name="Leavers">Those of them who were so for the second time, and have left.</param>
 /// <param name="Linked">Members who got a 工号.</param>
 [method: ExplicitConstructor]
-public sealed record DirectoryRun(string Id, DateTimeOffset At, RunState State, int Entries, int People, int Gone, int Leavers, int Linked, DirectoryFault? Fault);
+public sealed record DirectoryRun(string Id, DateTimeOffset At, RunState State, int Entries, int People, int Gone, int Leavers, int Linked, DirectoryFault? Fault)
+{
+    /// <summary>How its file was read; absent for a server.</summary>
+    public TablePreview? Reading => Stored is null ? null : JsonSerializer.Deserialize<TablePreview>(Stored);
+
+    [JsonIgnore]
+    public string? Stored { get; init; }
+
+    internal DirectoryRun With(TablePreview? reading) => this with { Stored = reading is null ? null : JsonSerializer.Serialize(reading) };
+}
 
 /// <summary>
 /// Reads the company's directory every night, and when an operator asks. A run changes links, sessions and where messages go,
@@ -53,7 +65,10 @@ public sealed partial class DirectoryRuns(
     private Task _running = Task.CompletedTask;
 
     public Task<IReadOnlyList<DirectoryRun>> Latest(int count = Shown) => database.Query<DirectoryRun>(
-        $"select id, at, state, entries, people, gone, leavers, linked, fault from directory_run order by at desc, busy nulls last, id limit {count}");
+        $"""
+        select id, at, state, entries, people, gone, leavers, linked, fault, reading as stored
+        from directory_run order by at desc, busy nulls last, id limit {count}
+        """);
 
     /// <summary>Asks for a run now. The clock starts it within seconds.</summary>
     public async Task<Refusal?> Ask(string by) => !options.Value.IsOn ? Rulebook.DirectoryOff
@@ -94,6 +109,8 @@ public sealed partial class DirectoryRuns(
                 $"{run.Gone} of {run.People} people are gone or disabled in the directory. Nothing was changed: please say whether that is right.", "/admin/directory")],
             { State: RunState.Incomplete } run => [new Trouble(
                 $"directory/{run.Id}", "员工目录没有读完，没有做任何改动。", "The directory could not be read to its end. Nothing was changed.", "/admin/directory")],
+            { Reading.Notes: var notes } run when Array.Find(notes, static it => it.Kind == FileStaff.UnknownState) is { } note => [new Trouble(
+                $"directory/{run.Id}", $"员工目录：{note.Zh}。", $"In the directory: {note.En}.", "/admin/directory")],
             _ => [],
         };
 
@@ -127,7 +144,7 @@ public sealed partial class DirectoryRuns(
             {
                 var why = (fault as IncompleteException)?.Fault ?? DirectoryFault.Interrupted;
                 LogIncomplete(why, (fault.InnerException ?? fault).GetType().Name);
-                await database.Execute(End(run with { Fault = why }));
+                await database.Execute(End(run.With((fault as IncompleteException)?.Reading) with { Fault = why }));
             }
         }
     }
@@ -139,13 +156,14 @@ public sealed partial class DirectoryRuns(
                 coalesce(l.accepted, 0) as is_accepted, case when l.left_at is null then 0 else 1 end as has_left
             from member m left join leaver l on l.member = m.id where m.node <> 'x-outside'
             """));
-        await Task.Factory.StartNew(
+        var reading = await Task.Factory.StartNew(
             () => options.Value.Read(run.At, tally.Take), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).WaitAsync(Longest);
         if (tally.Entries == 0)
         {
-            throw new IncompleteException(DirectoryFault.Empty);
+            throw new IncompleteException(DirectoryFault.Empty) { Reading = reading };
         }
 
+        run = run.With(reading is null || tally.WithOtherZeros == 0 ? reading : reading with { Notes = [.. reading.Notes, Zeros(tally.WithOtherZeros)] });
         var gone = tally.Gone();
         run = run with { Entries = tally.Entries, People = tally.People, Gone = gone.Count };
         if (gone.Count > allowed && StaffTally.IsDoubtful(gone.Count(static it => !it.IsAccepted), run.People))
@@ -157,6 +175,11 @@ public sealed partial class DirectoryRuns(
         run = run with { State = RunState.Done, Leavers = gone.Count(static it => it.IsMissed), Linked = await Link(tally) };
         await database.WriteAsync((connection, transaction) => Apply(connection, transaction, run, tally, gone, isAccepted: gone.Count <= allowed), default);
     }
+
+    private static TableNote Zeros(int count) => new(
+        "zeros", $"{count} 个工号与名册只差开头的零，按同一个人计；表格软件常会去掉这些零，所以这次不补填工号",
+        $"Entries whose 工号 differs only in its leading zeros count as the same person: {count}. A spreadsheet may have cut the zeros, so no 工号 is added",
+        count, []);
 
     /// <summary>Stores 工号 and ids in messengers for members who have none. Returns how many got a 工号.</summary>
     private async Task<int> Link(StaffTally tally)
@@ -242,7 +265,7 @@ public sealed partial class DirectoryRuns(
 
     private static Sql End(DirectoryRun run) => $"""
         update directory_run set state = {run.State}, busy = null, entries = {run.Entries}, people = {run.People}, gone = {run.Gone}, leavers = {run.Leavers},
-            linked = {run.Linked}, fault = {run.Fault}
+            linked = {run.Linked}, fault = {run.Fault}, reading = {run.Stored}
         where id = {run.Id} and state = {RunState.Running}
         """;
 

@@ -1,44 +1,117 @@
+using System.Text.RegularExpressions;
 using Grains.Inbox;
 using Grains.Organisation;
+using Grains.Tables;
 
 namespace Grains.Staff;
 
-/// <summary>Reads the staff from a CSV file as a personnel system exports it, with the headings in its first line.</summary>
-internal static class FileStaff
+/// <summary>Reads the staff from a table as a personnel system exports it.</summary>
+internal static partial class FileStaff
 {
-    private static readonly string[] Disabled = ["离职", "已离职", "停用", "已停用", "禁用", "退休", "已退休", "disabled", "left"];
+    /// <summary>The kind of the note on states that say neither that somebody is there nor that they are gone.</summary>
+    public const string UnknownState = "state-unknown";
 
-    /// <exception cref="IncompleteException">The file cannot be read to its end.</exception>
-    public static void Read(string path, Action<Employee> take)
+    /// <summary>Different words of a column of states that are told apart in the preview.</summary>
+    private const int StatesListed = 20;
+    private const int StateMost = 20;
+
+    private static readonly TableField State = new(
+        "state", "状态", "state", "(员工|人员|职工|在职|在岗|任职|雇佣|用工|工作|账号|账户|帐号|用户|激活|当前)?(状态|情况)|(employment|account)?(status|state)", "是否在[职岗]")
+    {
+        Fits = static cell => cell.Length > 1 && cell is not ("正式" or "实习" or "试用") && IsGone(cell) is not null,
+        IsKnownByValues = true,
+    };
+
+    private static readonly TableField Mail = new("mail", "邮箱", "e-mail", "(企业|公司|工作|办公|电子)?(邮箱|邮件)(地址)?|e?mail(address)?");
+    private static readonly TableField WeCom = new("weCom", "企业微信", "WeCom id", "(企业微信|企微)(账号|帐号|id|userid)?");
+    private static readonly TableField DingTalk = new("dingTalk", "钉钉", "DingTalk id", "钉钉(id|userid)?");
+    private static readonly TableField Feishu = new("feishu", "飞书", "Feishu id", "飞书(id|openid)?");
+
+    private static readonly TableKind Kind = new(1_000_000, new TableShape(
+        [RosterColumn.StaffNumber], [RosterColumn.Name, RosterColumn.Phone, RosterColumn.Number, State, Mail, WeCom, DingTalk, Feishu]));
+
+    /// <summary>Lets every entry pass by, and answers how the file was read. That holds no cell.</summary>
+    /// <param name="columns">As <see cref="DirectoryOptions.Columns"/>.</param>
+    /// <exception cref="IncompleteException">The file cannot be read to its end, or has a problem.</exception>
+    public static TablePreview Read(string path, string columns, Action<Employee> take)
     {
         try
         {
-            var text = RosterText.Decode(File.ReadAllBytes(path)).Text;
-            using var rows = RosterTable.Of(text).Rows.Where(static row => !row.IsBlank).GetEnumerator();
-            var columns = rows.MoveNext() ? RosterColumns.TryRead(rows.Current, least: 1) : null;
-            if (columns?.Has(RosterColumn.StaffNumber) != true)
+            using var stream = File.OpenRead(path);
+            using var file = TableFile.Open(stream);
+            var reading = new TableReading(file, Kind, new TableChoices { Columns = [.. Choices(columns).OfType<ColumnChoice>()] });
+            var states = new HashSet<string>();
+            foreach (var row in reading.Records())
             {
-                throw new IncompleteException(DirectoryFault.File);
+                Read(row, reading, states, take);
             }
 
-            var headings = Array.ConvertAll(rows.Current.Cells, RosterText.Tidy);
-            var (state, mail, weCom, dingTalk, feishu) = (At("状态"), At("邮箱"), At("企业微信"), At("钉钉"), At("飞书"));
-            while (rows.MoveNext())
-            {
-                var row = rows.Current;
-                take(new Employee(
-                    columns.Cell(row, RosterColumn.StaffNumber), Disabled.Contains(Cell(state), StringComparer.OrdinalIgnoreCase), columns.Cell(row, RosterColumn.Name),
-                    columns.Cell(row, RosterColumn.Phone), Cell(mail), columns.Cell(row, RosterColumn.Number),
-                    [(Way.WeCom, Cell(weCom)), (Way.DingTalk, Cell(dingTalk)), (Way.Feishu, Cell(feishu))]));
-
-                string Cell(int at) => at >= 0 && at < row.Cells.Length ? RosterText.Tidy(row.Cells[at]) : "";
-            }
-
-            int At(string heading) => Array.IndexOf(headings, heading);
+            var preview = reading.Preview().WithoutCells();
+            return reading.Problems.Count == 0 ? preview : throw new IncompleteException(DirectoryFault.File) { Reading = preview };
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatException)
+        catch (TableException fault)
+        {
+            var problem = new ProblemGroup(fault.Problem.Kind, fault.Problem.Zh, fault.Problem.En, null, 1, []);
+            throw new IncompleteException(DirectoryFault.File, fault) { Reading = new TablePreview("", [], [], [], [problem]) };
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new IncompleteException(DirectoryFault.File, fault);
         }
     }
+
+    /// <summary>Null for each part of the setting that names no field.</summary>
+    public static IEnumerable<ColumnChoice?> Choices(string columns) => columns
+        .Split([';', '；'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(static it => ColumnChoice.Parse(it, Kind));
+
+    private static void Read(TableRecord row, TableReading reading, HashSet<string> states, Action<Employee> take)
+    {
+        var (staffNumber, state) = (row.Plain(RosterColumn.StaffNumber), row.Plain(State));
+        // Whoever has this 工号 would seem to have left.
+        if (TableText.IsRounded(staffNumber))
+        {
+            reading.Problems.Add(TableProblem.Rounded(row.Line, RosterColumn.StaffNumber));
+            return;
+        }
+
+        if (RosterWords.ToStaffNumber(staffNumber) is null)
+        {
+            reading.Note("no-staff-number", "{n} 行没有可用的工号，不计入", "Lines without a usable 工号 are not counted: {n}", TableReading.PlaceOf(row));
+            return;
+        }
+
+        // 是 and 否 mean something only under a heading that asks.
+        var isGone = state.Length == 0 ? false
+            : state is "是" or "否" ? row.Sheet.HeadingOf(State).Contains("是否在", StringComparison.Ordinal) ? state == "否" : null
+            : IsGone(state);
+        var word = TableText.Shorten(state, StateMost);
+        word = states.Contains(word) || (states.Count < StatesListed && states.Add(word)) ? word : "…";
+        if (isGone is null)
+        {
+            reading.Note(UnknownState, $"不认识状态“{word}”，这 {{n}} 条按在职计", $"Entries with the unknown state {word} count as present: {{n}}");
+        }
+        else if (isGone.Value)
+        {
+            reading.Note("state-gone", $"状态为“{word}”的 {{n}} 条按已离开计", $"Entries with the state {word} count as gone: {{n}}");
+        }
+        else if (!row.Sheet.Has(State))
+        {
+            reading.Note("no-state", "没有状态一列，{n} 条都按在职计", "No column is read as a state, so all entries count as present: {n}");
+        }
+
+        var phone = row.Plain(RosterColumn.Phone);
+        take(new Employee(
+            staffNumber, isGone == true, row.Plain(RosterColumn.Name), RosterWords.ToPhones(phone).FirstOrDefault() ?? phone, row.Plain(Mail),
+            row.Plain(RosterColumn.Number), [(Way.WeCom, row.Plain(WeCom)), (Way.DingTalk, row.Plain(DingTalk)), (Way.Feishu, row.Plain(Feishu))]));
+    }
+
+    private static bool? IsGone(string state) => Gone().IsMatch(state) ? true : Present().IsMatch(state) ? false : null;
+
+    [GeneratedRegex("^(已经?)?(离职|辞职|辞退|解聘|开除|离岗|离司|调离|调出|离?退休|离休|停用|禁用|注销|删除|去世|死亡|亡故|(解除|终止)(劳动)?合同|不在职|非在职)(人员|员工)?$"
+        + "|^(disabled|left|inactive|terminated|resigned|retired|deleted)$", RegexOptions.IgnoreCase)]
+    private static partial Regex Gone();
+
+    [GeneratedRegex("^已?(在职|在岗|在册|在编|正常|正式|转正|试用期?|实习期?|启用|有效|激活|未激活|待离职|返聘|退休返聘|借调|外派|休假|产假|病假)(人员|员工|中)?$"
+        + "|^(active|enabled|employed)$", RegexOptions.IgnoreCase)]
+    private static partial Regex Present();
 }

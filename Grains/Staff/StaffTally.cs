@@ -2,6 +2,7 @@ using Dapper;
 using Grains.Inbox;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 
 namespace Grains.Staff;
 
@@ -21,6 +22,8 @@ internal sealed class StaffTally
     private readonly Dictionary<string, List<Listed>> _numbered;
     /// <summary>Members without a 工号, by registration number and by name and phone; null for a key that several have.</summary>
     private readonly Dictionary<string, Listed?> _unnumbered = new(StringComparer.Ordinal);
+    /// <summary>Members by their 工号 without leading zeros, which a spreadsheet cuts off.</summary>
+    private readonly ILookup<string, Listed> _withoutZeros;
     private readonly HashSet<string> _present = new(StringComparer.Ordinal);
     private readonly HashSet<(string Member, string StaffNumber)> _matches = [];
     private readonly List<(string Member, Way Channel, string Address)> _accounts = [];
@@ -29,6 +32,7 @@ internal sealed class StaffTally
     {
         _roster = roster;
         _numbered = roster.Where(static it => it.StaffNumber is not null).GroupBy(static it => it.StaffNumber!).ToDictionary(static it => it.Key, static it => it.ToList());
+        _withoutZeros = roster.Where(static it => it.StaffNumber?.All(char.IsAsciiDigit) == true).ToLookup(static it => it.StaffNumber!.TrimStart('0'));
         foreach (var member in roster.Where(static it => it.StaffNumber is null))
         {
             _unnumbered[member.Number] = member;
@@ -40,6 +44,9 @@ internal sealed class StaffTally
     }
 
     public int Entries { get; private set; }
+
+    /// <summary>Entries that are a member's, but for the leading zeros of the 工号.</summary>
+    public int WithOtherZeros { get; private set; }
 
     /// <summary>The company's mail domains.</summary>
     public HashSet<string> Domains { get; } = new(StringComparer.OrdinalIgnoreCase);
@@ -53,8 +60,8 @@ internal sealed class StaffTally
     /// <summary>Members who were missed, or had left, and are there again.</summary>
     public string[] Back() => [.. _roster.Where(it => it.IsMissed && !IsAbsent(it)).Select(static it => it.Id)];
 
-    /// <summary>Members who get a 工号: one entry fits them, and it fits nobody else.</summary>
-    public List<(string Member, string StaffNumber)> Links() =>
+    /// <summary>Members who get a 工号: one entry fits them, and it fits nobody else. None where zeros were lost.</summary>
+    public List<(string Member, string StaffNumber)> Links() => WithOtherZeros > 0 ? [] :
     [
         .. _matches.GroupBy(static it => it.Member).Where(static it => it.Count() == 1).Select(static it => it.First())
             .GroupBy(static it => it.StaffNumber).Where(static it => it.Count() == 1).Select(static it => it.First()),
@@ -94,6 +101,12 @@ internal sealed class StaffTally
             _present.Add(staffNumber);
             member = holders is [var only] ? only : null;
         }
+        else if (_withoutZeros[staffNumber.TrimStart('0')].Where(it => employee.Name.Length == 0 || IsNamed(it, employee)).ToList() is { Count: > 0 } alike)
+        {
+            WithOtherZeros++;
+            _present.UnionWith(alike.Select(static it => it.StaffNumber!));
+            member = alike is [var only] && IsNamed(only, employee) ? only : null;
+        }
         else if ((member = Match(employee)) is not null)
         {
             _matches.Add((member.Id, staffNumber));
@@ -105,11 +118,14 @@ internal sealed class StaffTally
         }
     }
 
+    private static bool IsNamed(Listed member, Employee employee) =>
+        RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name && name == RosterWords.ToName(TableText.Tidy(member.Name));
+
     private bool IsAbsent(Listed member) => member.StaffNumber is not null && !_present.Contains(member.StaffNumber);
 
     // In many directories people enter their own phone number, so the name has to fit as well.
     private Listed? Match(Employee employee) => _unnumbered.Count == 0 ? null
         : employee.Number.Length > 0 && RegistrationNumber.Parse(employee.Number, out var number) is null ? _unnumbered.GetValueOrDefault(number)
-        : RosterWords.ToTypedPhone(employee.Phone) is { } phone && RosterWords.ToName(RosterText.Tidy(employee.Name)) is { } name
+        : RosterWords.ToTypedPhone(employee.Phone) is { } phone && RosterWords.ToName(TableText.Tidy(employee.Name)) is { } name
             ? _unnumbered.GetValueOrDefault(RosterBook.PersonKey(name, phone)) : null;
 }

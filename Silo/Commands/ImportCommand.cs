@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Grains.Organisation;
+using Grains.Tables;
 using Silo.Import;
 
 namespace Silo.Commands;
@@ -10,7 +12,7 @@ internal static class ImportCommand
 
     public static Command Create()
     {
-        var file = new Argument<string>("FILE") { Description = "people, organisations or enterprises as CSV (UTF-8, UTF-16 or GB18030), or all as XLSX, a sheet each" };
+        var file = new Argument<string>("FILE") { Description = "people, organisations or enterprises as XLSX, XLS, ET or CSV" };
         var data = DataOptions.Data();
         var database = DataOptions.Database();
         var dryRun = new Option<bool>("--dry-run") { Description = "check only; change nothing" };
@@ -38,9 +40,27 @@ internal static class ImportCommand
             DefaultValueFactory = static _ => Languages.FromEnvironment(),
         };
         language.AcceptOnlyFromAmong("zh", "en");
+        var into = new Option<string?>("--into")
+        {
+            Description = "the organisation for people without a branch, and above new branches; default: what the file says, and the root",
+            HelpName = "NAME",
+        };
+        var columns = new Option<string[]>("--column")
+        {
+            Description = "what a column is, as in 联系人=姓名; 职务= leaves one out", HelpName = "HEADING=FIELD",
+        };
+        columns.Validators.Add(static result =>
+        {
+            foreach (var token in result.Tokens.Where(static it => ColumnChoice.Parse(it.Value, RosterColumn.Roster) is null))
+            {
+                result.AddError($"--column {token.Value}: after = comes one of {string.Join(", ", RosterColumn.Roster.Fields.Select(static it => it.Zh))}");
+            }
+        });
+        var skipped = new Option<string[]>("--skip-sheet") { Description = "leave this sheet out", HelpName = "NAME" };
+        var read = new Option<string[]>("--read-sheet") { Description = "read this sheet, although it would be passed over", HelpName = "NAME" };
         var command = new Command("import", "take a roster in, all of it or nothing")
         {
-            file, data, database, dryRun, codes, region, language,
+            file, data, database, dryRun, codes, region, language, into, columns, skipped, read,
         };
         command.SetAction((parsed, cancellation) => new RosterImport(new ImportRequest(
             parsed.GetValue(file)!,
@@ -49,7 +69,19 @@ internal static class ImportCommand
             parsed.GetValue(dryRun),
             parsed.GetValue(codes),
             parsed.GetValue(region),
-            parsed.GetValue(language) == "zh"), Console.Out, Console.Error).RunAsync(cancellation));
+            parsed.GetValue(language) == "zh")
+        {
+            Into = parsed.GetValue(into),
+            Choices = new TableChoices
+            {
+                Columns = [.. (parsed.GetValue(columns) ?? []).Select(static it => ColumnChoice.Parse(it, RosterColumn.Roster)!)],
+                Sheets =
+                [
+                    .. (parsed.GetValue(read) ?? []).Select(static it => new SheetChoice(it, Read: true)),
+                    .. (parsed.GetValue(skipped) ?? []).Select(static it => new SheetChoice(it, Read: false)),
+                ],
+            },
+        }, Console.Out, Console.Error).RunAsync(cancellation));
         return command;
     }
 }

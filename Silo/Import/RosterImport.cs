@@ -1,21 +1,18 @@
 using System.Diagnostics;
 using System.Globalization;
 using Grains.Organisation;
+using Grains.Tables;
 using Silo.Commands;
 using Storage;
-using Web.Import;
 
 namespace Silo.Import;
 
 /// <summary>
 /// One import: read, check everything, then write in one transaction. A roster with any problem changes nothing; nor
-/// does a fault at any step. Counts go to <paramref name="output"/>, progress and problems to <paramref name="error"/>.
+/// does a fault at any step. Counts go to <paramref name="output"/>, progress, the preview and problems to <paramref name="error"/>.
 /// </summary>
 internal sealed class RosterImport(ImportRequest request, TextWriter output, TextWriter error)
 {
-    /// <summary>More problems are counted, not printed.</summary>
-    private const int ProblemsPrinted = 1_000;
-
     public async Task<int> RunAsync(CancellationToken cancellation)
     {
         var clock = Stopwatch.StartNew();
@@ -23,20 +20,19 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         using var file = Read(stream);
         var folder = DataOptions.Writable(request.Data);
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(folder, request.Database), cancellation);
-        var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(file.Tables, cancellation);
-        using var progress = ImportProgress.Start(error);
-        var verdict = RosterCheck.Run(file.Tables, book, RosterOptions.Now(request.Region), share => progress.Report("check", share));
+        var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
+        var verdict = Check(file, book);
+        new PreviewText(verdict.Preview, request.Chinese).Reading().ToList().ForEach(error.WriteLine);
         if (verdict.Plan is not { } plan)
         {
-            progress.Dispose();
             return Refuse(verdict);
         }
         if (request.DryRun)
         {
-            progress.Dispose();
             output.WriteLine($"checked ({file.Form}), nothing changed: {Counts(plan, verdict)}");
             return ExitCode.Done;
         }
+        using var progress = ImportProgress.Start(error);
         using (var codes = request.Codes is { } chosen ? InitialCodes.Create(chosen) : InitialCodes.CreateIn(folder, TimeProvider.System.GetLocalNow()))
         {
             await new RosterWriter(database, TimeProvider.System).ImportAsync(
@@ -50,14 +46,34 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         return ExitCode.Done;
     }
 
+    private RosterVerdict Check(TableFile file, RosterBook book)
+    {
+        var options = RosterOptions.Now(request.Region) with { Choices = request.Choices with { Under = Under(book) } };
+        if (request.Choices.Sheets.FirstOrDefault(it => !file.Tables.Any(table => table.Sheet == it.Sheet)) is { } unknown)
+        {
+            throw new CommandException(ExitCode.BadOption, $"{request.File} has no sheet {unknown.Sheet}");
+        }
+
+        using var progress = ImportProgress.Start(error);
+        return RosterCheck.Run(file, book, options, share => progress.Report("check", share));
+    }
+
+    private string? Under(RosterBook book) => request.Into is not { } name ? null : book.Find(name) switch
+    {
+        [var only] => only.Id,
+        [] => throw new CommandException(ExitCode.BadOption, $"--into: the hub has no organisation {name}"),
+        var several => throw new CommandException(
+            ExitCode.BadOption, $"--into: several organisations have this name: {string.Join("; ", several.Select(static it => it.Path))}"),
+    };
+
     private FileStream OpenFile()
     {
         try
         {
             var file = new FileInfo(request.File);
-            if (file is { Exists: true, Length: > RosterFile.BytesMost })
+            if (file is { Exists: true, Length: > TableFile.BytesMost })
             {
-                throw new CommandException(ExitCode.FileFault, $"{request.File} is larger than {RosterFile.BytesMost >> 20} MB");
+                throw new CommandException(ExitCode.FileFault, $"{request.File} is larger than {TableFile.BytesMost >> 20} MB");
             }
             return file.OpenRead();
         }
@@ -67,15 +83,15 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         }
     }
 
-    private RosterFile Read(FileStream stream)
+    private TableFile Read(FileStream stream)
     {
         try
         {
-            return RosterFile.Open(stream);
+            return TableFile.Open(stream);
         }
-        catch (FormatException fault)
+        catch (TableException fault)
         {
-            throw new CommandException(ExitCode.FileFault, $"{request.File}: {fault.Message}", fault);
+            throw new CommandException(ExitCode.FileFault, $"{request.File}: {(request.Chinese ? fault.Problem.Zh : fault.Problem.En)}");
         }
         catch (IOException fault)
         {
@@ -85,18 +101,24 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
 
     private int Refuse(RosterVerdict verdict)
     {
-        foreach (var problem in verdict.Problems.Take(ProblemsPrinted))
+        new PreviewText(verdict.Preview, request.Chinese).Problems().ToList().ForEach(error.WriteLine);
+        if (verdict.Problems.Any(static it => it.Kind is "place-unknown" or "path-unclear" or "path-root"))
         {
-            error.WriteLine(problem.Sentence(request.Chinese));
+            error.WriteLine(request.Chinese ? "hub: 用 --into 指定要导入到的组织" : "hub: --into names the organisation to import into");
         }
-        var (count, more) = (verdict.Problems.Count, Math.Max(0, verdict.Problems.Count - ProblemsPrinted));
-        error.WriteLine(request.Chinese
-            ? $"hub: 共 {count} 处问题{(more > 0 ? $"（其余 {more} 处未列出）" : "")}，没有导入任何内容"
-            : $"hub: {count} problem(s){(more > 0 ? $" ({more} not listed)" : "")}; nothing was imported");
+
+        if (verdict.Problems.Any(static it => it.Kind is "headings" or "column-missing" or "column-doubled" or "path-other"))
+        {
+            error.WriteLine(request.Chinese ? "hub: 用 --column 表头=字段 指定某一列是什么" : "hub: --column HEADING=FIELD says what a column is");
+        }
+
+        var count = verdict.Problems.Count;
+        error.WriteLine(request.Chinese ? $"hub: 共 {count} 处问题，没有导入任何内容" : $"hub: {count} problem(s); nothing was imported");
         return ExitCode.RosterProblems;
     }
 
     private static string Counts(RosterPlan plan, RosterVerdict verdict) => string.Create(CultureInfo.InvariantCulture,
         $"{plan.Members.Count} members, {plan.Nodes.Count} new organisations, {plan.Offices.Count} posts, {plan.Enterprises.Count} enterprises, {verdict.Minted} numbers minted")
-        + (plan.StaffNumbers.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", 工号 for {plan.StaffNumbers.Count} people on the roster"));
+        + (plan.StaffNumbers == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", 工号 for {plan.StaffNumbers} people on the roster"))
+        + (plan.Updates.Count == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", {plan.Updates.Count} people updated"));
 }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Web.Import;
+using Grains.Tables;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
@@ -20,7 +20,7 @@ public sealed partial class RecordsTests(HubServer hub)
         (await officer.PostAsync($"/api/results/{id}/decide", $$"""{"requestId":"{{Moves.Request()}}","state":"confirmed"}""")).Expect(HttpStatusCode.NoContent);
 
         var file = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/ledger.xlsx?year=2024")).Expect(HttpStatusCode.OK);
-        using var book = RosterFile.Open(new MemoryStream(file.Bytes));
+        using var book = TableFile.Open(new MemoryStream(file.Bytes));
         Assert.Equal(["台账", "组织生活", "任务", "党课", "党费", "发展党员", "关系转接", "审核", "成果", "成果数"], book.Tables.Select(static it => it.Sheet));
         Assert.Equal(["2024-05-04", "'=1+1", Tenant.Member.Name], book.Tables.Single(static it => it.Sheet == "成果").Rows.ElementAt(1).Cells.Take(3));
         Assert.Contains("ledger.export", (await member.GetAsync("/api/me/looks")).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);

@@ -19,19 +19,20 @@ public sealed class DataTests(DemoHub hub)
         await desk.At("org-import").ClickAsync();
         var root = await RootAsync(desk);
         await desk.At("import-file").SetInputFilesAsync(Workbook(root, "13800000x01"));
-        await Expect(desk.At("import-problems")).ToContainTextAsync("党员");
-        await desk.At("import-filter").FillAsync("没有这样的问题");
-        await Expect(desk.At("import-problems").Locator("tbody tr")).ToHaveCountAsync(0);
-        await desk.At("import-filter").FillAsync("");
+        await Expect(desk.At("import-problem")).ToContainTextAsync("新党员");
+        await desk.At("import-confirm").ClickAsync();
+        await Expect(desk.Page.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
         await desk.ShootAsync("import-problems");
         await desk.CheckAccessAsync("import-problems");
 
-        await desk.At("import-reset").ClickAsync();
-        await desk.At("import-file").SetInputFilesAsync(Workbook(root, "13800000901"));
+        await desk.At("import-grid").Locator("[aria-invalid=true]").FillAsync("13800000901");
+        await desk.Page.Keyboard.PressAsync("Enter");
         await Expect(desk.At("import-clean")).ToContainTextAsync("1");
+        await Expect(desk.At("import-note-posts")).ToContainTextAsync("新党员：新设党支部书记");
+        await desk.At("import-column-4").SelectOptionAsync("");
+        await Expect(desk.At("import-unread")).ToContainTextAsync("入党日期");
         await desk.ShootAsync("import-clean");
         await desk.At("import-confirm").ClickAsync();
-        await desk.AnswerAsync();
         await Expect(desk.At("import-done")).ToBeVisibleAsync();
         await desk.ShootAsync("import-done");
         var codes = await desk.Page.RunAndWaitForDownloadAsync(() => desk.At("import-codes").ClickAsync());

@@ -60,11 +60,28 @@ public abstract class ImportSuite : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task The_same_roster_again_is_refused_and_a_second_one_finds_the_first_ones_nodes()
+    public async Task A_corrected_roster_updates_the_same_people_and_prints_the_differences()
+    {
+        Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(Roster)));
+        var corrected = "党员名册\n姓名,性别,支部,联系方式,类别,职务,部门\n王小明,男,第一党支部,13800000009,,书记,\n李小红,女,第二党支部,13800000002,正式党员,书记,财务部\n";
+        Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(corrected)));
+
+        var book = await BookAsync();
+        Assert.Equal(
+            [("李小红", "13800000002", "Full", "第二党支部", "财务部", 1), ("王小明", "13800000009", "Full", "第一党支部", null, 1)],
+            book.People.OrderBy(static it => it.Phone).Select(it => (
+                it.Actor.Name, it.Phone!, $"{it.Actor.Category}", book.Nodes.Single(node => node.Id == it.Actor.Node).Name, it.Department, it.Actor.Offices.Length)));
+        Assert.All(
+            ["columns not read: 性别", "line 1 passed over (title) 党员名册", "王小明：手机号 13800000001 → 13800000009", "李小红：第二党支部书记"],
+            it => Assert.Contains(it, _error.ToString(), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_same_roster_again_changes_nothing_and_a_second_one_finds_the_first_ones_nodes()
     {
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(Roster), codes: _folder["first.csv"]));
-        Assert.Equal(ExitCode.RosterProblems, await ImportAsync(Utf8(Roster), codes: _folder["again.csv"]));
-        Assert.Contains("line 2: someone of this name and phone is a member already", _error.ToString(), StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(Roster), codes: _folder["again.csv"]));
+        Assert.Contains("on the roster already and stay as they are: 2", _error.ToString(), StringComparison.Ordinal);
         var more = "组织路径,姓名,类别,入党日期\n示例党委/第一党支部,周八,正式党员,2016-07-09\n";
         Assert.Equal(ExitCode.Done, await ImportAsync(Utf8(more), codes: _folder["more.csv"]));
         var book = await BookAsync();

@@ -3,11 +3,11 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using Grains.Organisation;
+using Grains.Tables;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Data;
 using Web.Exports;
-using Web.Import;
 using Web.SignIn;
 using Web.Tests.Commands;
 using Web.Tests.Support;
@@ -41,7 +41,40 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         Assert.False((await officer.GetAsync("/api/imports/r-other")).Json.GetProperty("done").GetBoolean());
         Assert.Contains((Tenant.OfficerAbove.Id, "import.write"), await Audit.OfAsync(hub, Tenant.Root));
         var twice = (await SendAsync(officer, $"/api/imports?requestId=r-two&{checkedFile}", file))[^1];
-        Assert.Equal("report", twice.GetProperty("kind").GetString());
+        Assert.Equal("import.tree", twice.GetProperty("refusal").GetProperty("rule").GetString());
+        report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
+        Assert.Equal(0, report.GetProperty("counts").GetProperty("members").GetInt32());
+    }
+
+    [Fact]
+    public async Task What_was_chosen_in_the_preview_comes_with_the_file_in_a_form()
+    {
+        using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
+        var choices = $$"""
+            {"under":"{{Tenant.Branch}}","columns":[{"heading":"呼叫","field":"phone"}],"cells":[{"sheet":"","line":2,"column":1,"text":"13700000021"}]}
+            """;
+        var report = JsonDocument.Parse((await FormAsync("/api/imports/check", choices)).Text.Split('\n')[^2]).RootElement.GetProperty("report");
+        Assert.Equal(
+            """
+            {"name":"","records":1,"columns":[{"column":0,"heading":"姓名","field":"name"},{"column":1,"heading":"呼叫","field":"phone"},{"column":2,"heading":"部门","field":"department"},{"column":3,"heading":"性别"}],"rows":[{"line":2,"cells":["改过号","13700000021","一车间","男"]}],"passed":[{"line":3,"kind":"total","text":"合计 1"}],"passedCount":1}
+            """,
+            report.GetProperty("preview").GetProperty("sheets")[0].GetRawText());
+
+        await FormAsync($"/api/imports?requestId=r-form&hash={report.GetProperty("hash").GetString()}&tree={report.GetProperty("tree").GetString()}", choices);
+        var member = await hub.Services.GetRequiredService<HubDatabase>().First<string>($"select id from member where phone = '13700000021' and node = {Tenant.Branch}");
+        Assert.Equal("一车间", (await officer.GetAsync($"/api/members/{member}/account")).Json.GetProperty("department").GetString());
+        foreach (var malformed in new[] { "{", "null", """{"cells":[null]}""", """{"sheets":null}""" })
+        {
+            (await FormAsync("/api/imports/check", malformed)).Expect(HttpStatusCode.BadRequest);
+        }
+
+        Task<Reply> FormAsync(string path, string chosen) => officer.SendAsync(new HttpRequestMessage(HttpMethod.Post, path)
+        {
+            Content = new MultipartFormDataContent
+            {
+                { new StringContent(chosen), "choices" }, { new StringContent("姓名,呼叫,部门,性别\n改过号,1,一车间,男\n合计,1"), "file", "名册.csv" },
+            },
+        });
     }
 
     [Fact]
@@ -91,7 +124,7 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         var text = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/enterprises.csv")).Expect(HttpStatusCode.OK).Bytes;
         var again = (await SendAsync(officer, "/api/imports/check", text))[^1].GetProperty("report");
         Assert.Equal((0, 0), (again.GetProperty("found").GetInt32(), again.GetProperty("counts").GetProperty("enterprises").GetInt32()));
-        using var workbook = RosterFile.Open(new MemoryStream((await officer.GetAsync($"/api/nodes/{Tenant.Root}/people.xlsx")).Expect(HttpStatusCode.OK).Bytes));
+        using var workbook = TableFile.Open(new MemoryStream((await officer.GetAsync($"/api/nodes/{Tenant.Root}/people.xlsx")).Expect(HttpStatusCode.OK).Bytes));
         var book = await hub.Services.GetRequiredService<RosterBookReader>().ReadAsync();
         var verdict = RosterCheck.Run(
             // The branch's name holds a path's separator, which no file can say.
@@ -108,7 +141,7 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         var file = Encoding.UTF8.GetBytes("组织路径,姓名,类别,入党日期,组织关系\n集团党委/第二支部,甲,正式党员,2016-07-01,非在册\n集团党委/第三支部,乙,正式党员,2016-07-01,\n集团党委/第二支部,丙,,2016-13-01,\n");
         var report = (await SendAsync(officer, "/api/imports/check", file))[^1].GetProperty("report");
         Assert.Equal(
-            [(3, "path-scope"), (4, "blank"), (4, "date")],
+            [(3, "path-scope"), (4, "date"), (4, "member-above")],
             report.GetProperty("problems").EnumerateArray().Select(static one => (one.GetProperty("line").GetInt32(), one.GetProperty("kind").GetString()!)).Order());
         Assert.False(report.TryGetProperty("counts", out _));
     }
@@ -125,7 +158,7 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
             ("假三,正式党员,2016-07-01,非在册,副书记,", "post-right"),
             ("假四,正式党员,2016-07-01,非在册,纪检委员,", "post-right"),
             ("假五,正式党员,2016-07-01,非在册,运营官,", "post-right"),
-            ($"{Tenant.OffRoster.Name},来宾,,非在册,,{Tenant.OffRoster.Number}", "number-taken"),
+            ($"假六,来宾,,非在册,,{Tenant.OffRoster.Number}", "number-taken"),
         })
         {
             var file = Encoding.UTF8.GetBytes(head + person + "\n");
@@ -134,6 +167,11 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
             var lines = await SendAsync(officer, $"/api/imports?requestId=r-false&hash={report.GetProperty("hash").GetString()}&tree={new string('0', 64)}", file);
             Assert.DoesNotContain(lines, static line => line.GetProperty("kind").GetString() is "codes" or "done");
         }
+
+        // Somebody who is listed again stays the same person, and gets no new code.
+        var known = Encoding.UTF8.GetBytes($"{head}{Tenant.OffRoster.Name},来宾,,非在册,,{Tenant.OffRoster.Number}\n");
+        var counts = (await SendAsync(officer, "/api/imports/check", known))[^1].GetProperty("report").GetProperty("counts");
+        Assert.Equal((0, 0), (counts.GetProperty("members").GetInt32(), counts.GetProperty("updated").GetInt32()));
 
         // People without a vote and without a post come in.
         var guests = Encoding.UTF8.GetBytes(head + "流动一,正式党员,2016-07-01,非在册,,\n");
@@ -170,7 +208,7 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
             foreach (var file in files)
             {
                 var bytes = (await officer.GetAsync($"/api/nodes/{Tenant.Root}/{file}")).Expect(HttpStatusCode.OK).Bytes;
-                using var read = RosterFile.Open(new MemoryStream(bytes));
+                using var read = TableFile.Open(new MemoryStream(bytes));
                 var book = await new RosterBookReader(empty, TimeProvider.System).ReadAsync();
                 // The tenant has a name that no roster would take: a formula. It is the one problem there may be.
                 var verdict = RosterCheck.Run(Without(read.Tables, Tenant.SpareName), book, RosterOptions.Now(110_108));
@@ -200,8 +238,8 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
     {
         using var officer = await hub.SignInAsync(Tenant.OfficerAbove);
         var bytes = (await officer.GetAsync("/api/imports/template.xlsx")).Expect(HttpStatusCode.OK).Bytes;
-        using var file = RosterFile.Open(new MemoryStream(bytes));
-        var verdict = RosterCheck.Run(file.Tables, RosterBook.Empty, RosterOptions.Now(110_108));
+        using var file = TableFile.Open(new MemoryStream(bytes));
+        var verdict = RosterCheck.Run(file, RosterBook.Empty, RosterOptions.Now(110_108));
         Assert.Empty(verdict.Problems);
         Assert.Equal(
             (2, 1, 1, 1), (verdict.Plan!.Nodes.Count, verdict.Plan.Members.Count, verdict.Plan.Offices.Count, verdict.Plan.Enterprises.Count));
@@ -234,8 +272,8 @@ public sealed class ImportRouteTests(HubServer hub) : IClassFixture<HubServer>
         }
     }
 
-    private static IReadOnlyList<RosterTable> Without(IReadOnlyList<RosterTable> tables, string name) =>
-        [.. tables.Select(table => table with { Rows = table.Rows.Where(row => !row.Cells.Any(cell => cell.Contains(name, StringComparison.Ordinal))) })];
+    private static TableFile Without(IReadOnlyList<Table> tables, string name) =>
+        new("XLSX", [.. tables.Select(table => table with { Rows = table.Rows.Where(row => !row.Cells.Any(cell => cell.Contains(name, StringComparison.Ordinal))) })]);
 
     private static async Task<List<string>> ReadAsync(RollQueries query)
     {

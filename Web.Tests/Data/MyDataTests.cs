@@ -3,9 +3,9 @@ using System.Net;
 using System.Text.Json;
 using Dapper;
 using Grains.Members;
+using Grains.Tables;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
-using Web.Import;
 using Web.Tests.Support;
 
 namespace Web.Tests.Data;
@@ -69,7 +69,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         using var book = new MemoryStream();
         await zip.GetEntry("my-data.xlsx")!.Open().CopyToAsync(book);
         book.Position = 0;
-        using var sheets = RosterFile.Open(book);
+        using var sheets = TableFile.Open(book);
         Assert.Equal([.. MyDataQueries.Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
         Assert.Contains(Tenant.Member.Number, sheets.Tables[0].Rows.ElementAt(1).Cells);
     }

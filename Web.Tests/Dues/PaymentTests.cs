@@ -10,13 +10,13 @@ using Grains.Media;
 using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
+using Grains.Tables;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Silo.Simulate;
 using Web.Dues;
-using Web.Import;
 using Web.Tests.Support;
 using static Testing.DuesScene;
 
@@ -482,7 +482,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
 
     private static List<List<string>> Sheets(Reply workbook)
     {
-        using var file = RosterFile.Open(new MemoryStream(workbook.Bytes));
+        using var file = TableFile.Open(new MemoryStream(workbook.Bytes));
         return [.. file.Tables.Select(static sheet => sheet.Rows.Select(static row => string.Join(' ', row.Cells)).ToList())];
     }
 

@@ -2,8 +2,8 @@ using System.IO.Compression;
 using System.Text;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Web.Exports;
-using Web.Import;
 
 namespace Web.Tests.Import;
 
@@ -20,15 +20,29 @@ public sealed class WorkbookTests
             <row r="7"><c r="B7" t="inlineStr"><is><t>内联</t></is></c><c r="C7" t="str"><f>A1</f><v>算得</v></c><c r="D7"><v>1101082016070000041</v></c><c r="E7" t="b"><v>1</v></c></row>
             """;
         using var stream = Workbook([sheet], ["<si><t>无</t></si><si><r><t>王</t></r><r><t>芳</t></r><rPh sb=\"0\" eb=\"1\"><t>wang</t></rPh></si>"]);
-        using var file = RosterFile.Open(stream);
+        using var file = TableFile.Open(stream);
 
-        var table = Assert.Single(file.Tables);
+        var table = Assert.Single(file.Tables, static it => !it.IsHidden);
         Assert.Equal(("XLSX", "党员"), (file.Form, table.Sheet));
         var rows = table.Rows.ToList();
         Assert.Equal([2, 7], rows.Select(static row => row.Line));
         Assert.Equal(["王芳", "", "2016-07-01", "13800000001"], rows[0].Cells);
         Assert.Equal(["", "内联", "算得", "1.10108E+18", "1"], rows[1].Cells);
         Assert.Equal(rows.Select(static row => row.Line), table.Rows.Select(static row => row.Line));
+    }
+
+    [Fact]
+    public void A_month_that_ends_in_1_is_unclear_as_a_number_and_January_as_text()
+    {
+        const string sheet = """
+            <row><c t="str"><v>支部</v></c><c t="str"><v>姓名</v></c><c t="str"><v>入党_x000D_时间</v></c></row>
+            <row><c t="str"><v>一支部</v></c><c t="str"><v>王芳</v></c><c t="inlineStr"><is><t>2005.1</t></is></c></row>
+            <row hidden="1"><c t="str"><v>一支部</v></c><c t="str"><v>李雷</v></c><c><v>2005.1</v></c></row>
+            """;
+        using var file = TableFile.Open(Workbook([sheet], []));
+        var verdict = Check(file);
+        Assert.Equal([(3, "date-unclear")], verdict.Problems.Select(static it => (it.Line, it.Kind)));
+        Assert.Contains(verdict.Preview.Notes, static it => it is { Kind: "hidden-lines", Count: 1 });
     }
 
     [Fact]
@@ -49,7 +63,7 @@ public sealed class WorkbookTests
         }
 
         stream.Position = 0;
-        using var file = RosterFile.Open(stream);
+        using var file = TableFile.Open(stream);
         var verdict = Check(file);
 
         Assert.Empty(verdict.Problems);
@@ -98,13 +112,13 @@ public sealed class WorkbookTests
         }
 
         stream.Position = 0;
-        using var file = RosterFile.Open(stream);
+        using var file = TableFile.Open(stream);
         var problems = Check(file).Problems;
 
         Assert.Equal(
             [
                 ("组织", 2, "region"), ("组织", 3, "sector-unknown"), ("组织", 4, "node-twice"), ("组织", 5, "word"), ("组织", 6, "sector-self"),
-                ("党员", 2, "phone"), ("党员", 2, "blank"),
+                ("党员", 2, "phone"),
             ],
             problems.Select(static problem => (problem.Sheet, problem.Line, problem.Kind)));
         Assert.Equal("工作表“党员”第 2 行：电话号码格式不对", problems[5].Sentence(chinese: true));
@@ -133,14 +147,14 @@ public sealed class WorkbookTests
     public void What_only_looks_like_a_workbook_is_refused(string content)
     {
         using var stream = new MemoryStream(Encoding.Latin1.GetBytes(content));
-        Assert.Throws<FormatException>(() => RosterFile.Open(stream));
+        Assert.Throws<TableException>(() => TableFile.Open(stream));
     }
 
     [Fact]
     public void A_document_type_in_a_sheet_is_not_read()
     {
         using var stream = Workbook(["<row r=\"1\"><c r=\"A1\" t=\"s\"><v>0</v></c></row>"], ["<si><t>x</t></si>"], "<!DOCTYPE x [<!ENTITY a \"aaaa\">]>");
-        Assert.Throws<FormatException>(() => RosterFile.Open(stream).Tables[0].Rows.ToList());
+        Assert.Throws<TableException>(() => TableFile.Open(stream).Tables[0].Rows.ToList());
     }
 
     /// <summary>Files of some kilobytes that unpack to many megabytes, each in another way.</summary>
@@ -179,7 +193,7 @@ public sealed class WorkbookTests
         var before = GC.GetAllocatedBytesForCurrentThread();
         var verdict = Record.Exception(() =>
         {
-            using var file = RosterFile.Open(stream);
+            using var file = TableFile.Open(stream);
             Assert.Contains(Check(file).Problems, static problem => problem.Kind is "broken" or "headings");
         });
 
@@ -191,15 +205,15 @@ public sealed class WorkbookTests
     public void S19_a_small_sheet_that_names_a_long_text_again_and_again_is_not_read_to_its_end()
     {
         using var stream = Workbook([new("<row><c t=\"s\"><v>0</v></c></row>", 5_000)], ["<si><t>", new("王", 30_000), "</t></si>"]);
-        using var file = RosterFile.Open(stream);
-        Assert.True(Assert.Throws<RosterFormatException>(() => file.Tables[0].Rows.ToList()).IsBroken);
+        using var file = TableFile.Open(stream);
+        Assert.Equal("broken", Assert.Throws<TableException>(() => file.Tables[0].Rows.ToList()).Problem.Kind);
         Assert.InRange(file.Tables[0].Rows.Take(30).Sum(static row => row.Cells[0].Length), 900_000, 900_000);
     }
 
     private static Actor Officer(string node, string path) =>
         new("m-officer", "甲", Category.Full, Relation.Registered, node, path, [new Office(Role.Secretary, node, path)]);
 
-    private static RosterVerdict Check(RosterFile file) => RosterCheck.Run(file.Tables, RosterBook.Empty, Options());
+    private static RosterVerdict Check(TableFile file) => RosterCheck.Run(file, RosterBook.Empty, Options());
 
     private static RosterOptions Options()
     {

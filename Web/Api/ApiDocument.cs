@@ -53,6 +53,28 @@ internal static partial class ApiDocument
             Content = Content(mediaType, await context.GetOrCreateSchemaAsync(typeof(T), cancellationToken: cancellation)),
         });
 
+    /// <summary>Describes the body of an import: the file alone, or a form of the file and what was chosen in its preview.</summary>
+    public static RouteHandlerBuilder TakesTable(this RouteHandlerBuilder route) => route.Takes<Stream>("application/octet-stream")
+        .AddOpenApiOperationTransformer(async (operation, context, cancellation) =>
+        {
+            var choices = await context.GetOrCreateSchemaAsync(typeof(Grains.Tables.TableChoices), cancellationToken: cancellation);
+            choices.Required = null;
+            context.Document!.AddComponent(nameof(Grains.Tables.TableChoices), choices);
+            operation.RequestBody!.Content!["multipart/form-data"] = new OpenApiMediaType
+            {
+                Schema = new OpenApiSchema
+                {
+                    Type = JsonSchemaType.Object,
+                    Required = new HashSet<string> { "file" },
+                    Properties = new Dictionary<string, IOpenApiSchema>
+                    {
+                        ["file"] = new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" },
+                        ["choices"] = new OpenApiSchemaReference(nameof(Grains.Tables.TableChoices), context.Document),
+                    },
+                },
+            };
+        });
+
     private static Task Schema(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
     {
         var type = context.JsonTypeInfo.Type;

@@ -4,6 +4,7 @@ using Grains.Branches;
 using Grains.Gateways;
 using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Grains.Time;
 using Storage;
 using Web.Api.Views;
@@ -39,7 +40,7 @@ public sealed class ImportDesk(
     public async Task ImportAsync(
         ImportOrder order, string requestId, string hash, string tree, ImportLines lines, CancellationToken cancellation)
     {
-        if (await FateAsync(order.Actor.Member, requestId, cancellation) is { } before)
+        if (await FateAsync(order.Who, requestId, cancellation) is { } before)
         {
             await lines.WriteAsync(new ImportLine("done") { Counts = before });
             return;
@@ -73,14 +74,14 @@ public sealed class ImportDesk(
             var plan = FirstCodes.Issue(checkedPlan, codes, share => lines.Tell("codes", share));
             codes.Flush();
             await lines.FlushAsync();
-            var command = new CommandFact(order.Actor.Member, requestId, clock.Now(), "import", Result(counts));
-            await writer.ImportAsync(plan, new RosterAct(order.Actor.Member, command), new Progress(lines), cancellation);
+            var command = new CommandFact(order.Who, requestId, clock.Now(), "import", Result(counts));
+            await writer.ImportAsync(plan, new RosterAct(order.Who, command), new Progress(lines), cancellation);
             Tell(plan);
             await lines.WriteAsync(new ImportLine("done") { Counts = counts });
         }
         catch (RosterConflictException conflict)
         {
-            var done = await FateAsync(order.Actor.Member, requestId, CancellationToken.None);
+            var done = await FateAsync(order.Who, requestId, CancellationToken.None);
             await (done is not null
                 ? lines.WriteAsync(new ImportLine("done") { Counts = done })
                 : lines.RefuseAsync(conflict.IsTree ? Rulebook.ImportTree : Rulebook.ImportCollides));
@@ -88,7 +89,7 @@ public sealed class ImportDesk(
     }
 
     /// <param name="hash">Of the file that was checked before; null where none was.</param>
-    private async Task AloneAsync(ImportOrder order, string? hash, ImportLines lines, Func<RosterFile, Task> work, CancellationToken cancellation)
+    private async Task AloneAsync(ImportOrder order, string? hash, ImportLines lines, Func<TableFile, Task> work, CancellationToken cancellation)
     {
         if (!await _one.WaitAsync(0, cancellation))
         {
@@ -104,8 +105,12 @@ public sealed class ImportDesk(
                 return;
             }
 
-            using var file = Open(order.File);
-            await (file is null ? lines.RefuseAsync(Rulebook.ImportFile) : work(file));
+            using var file = TableFile.Open(order.File);
+            await work(file);
+        }
+        catch (TableException fault)
+        {
+            await lines.RefuseAsync(fault.Problem.Refusing(Rulebook.ImportFile));
         }
         finally
         {
@@ -118,7 +123,9 @@ public sealed class ImportDesk(
     {
         var command = await commands.Find(member, requestId, cancellation);
         return command?.Subject == "import" && command.Result.Split(' ') is [var members, var nodes, var offices, var minted, .. var later]
-            ? new ImportCounts(Number(members), Number(nodes), Number(offices), Number(minted), Number(later.ElementAtOrDefault(0) ?? "0"), Number(later.ElementAtOrDefault(1) ?? "0"))
+            ? new ImportCounts(
+                Number(members), Number(nodes), Number(offices), Number(minted), Number(later.ElementAtOrDefault(0)),
+                Number(later.ElementAtOrDefault(1)), Number(later.ElementAtOrDefault(2)))
             : null;
     }
 
@@ -131,44 +138,32 @@ public sealed class ImportDesk(
         }
     }
 
-    private async Task<RosterVerdict> JudgeAsync(ImportOrder order, RosterFile file, ImportLines lines, CancellationToken cancellation)
+    private async Task<RosterVerdict> JudgeAsync(ImportOrder order, TableFile file, ImportLines lines, CancellationToken cancellation)
     {
-        var book = await books.ReadAsync(file.Tables, cancellation);
-        var options = RosterOptions.Now(order.Region) with { By = order.Actor };
-        return RosterCheck.Run(file.Tables, book, options, share =>
+        var book = await books.ReadAsync(cancellation);
+        var options = RosterOptions.Now(order.Region) with { By = order.Actor, Choices = order.Choices };
+        return RosterCheck.Run(file, book, options, share =>
         {
             cancellation.ThrowIfCancellationRequested();
             lines.Tell("check", share);
         });
     }
 
-    private static RosterFile? Open(Stream stream)
-    {
-        try
-        {
-            stream.Position = 0;
-            return RosterFile.Open(stream);
-        }
-        catch (FormatException)
-        {
-            return null;
-        }
-    }
-
-    private static ImportReport Report(ImportOrder order, RosterFile file, RosterVerdict verdict) => new(
+    private static ImportReport Report(ImportOrder order, TableFile file, RosterVerdict verdict) => new(
         Hash(order.File), file.Form, verdict.Plan is null ? null : Counts(verdict), verdict.Problems.Count,
-        [.. verdict.Problems.Take(ProblemsMost)])
+        [.. verdict.Problems.Take(ProblemsMost)], verdict.Preview)
     {
         Tree = verdict.Plan?.Footprint(),
     };
 
     private static ImportCounts Counts(RosterVerdict verdict) =>
-        new(verdict.Plan!.Members.Count, verdict.Plan.Nodes.Count, verdict.Plan.Offices.Count, verdict.Minted, verdict.Plan.Enterprises.Count, verdict.Plan.StaffNumbers.Count);
+        new(verdict.Plan!.Members.Count, verdict.Plan.Nodes.Count, verdict.Plan.Offices.Count, verdict.Minted, verdict.Plan.Enterprises.Count,
+            verdict.Plan.StaffNumbers, verdict.Plan.Updates.Count);
 
     private static string Result(ImportCounts counts) =>
-        string.Create(CultureInfo.InvariantCulture, $"{counts.Members} {counts.Nodes} {counts.Offices} {counts.Minted} {counts.Enterprises} {counts.StaffNumbers}");
+        string.Join(' ', counts.Members, counts.Nodes, counts.Offices, counts.Minted, counts.Enterprises, counts.StaffNumbers, counts.Updated);
 
-    private static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);
+    private static int Number(string? text) => int.Parse(text ?? "0", CultureInfo.InvariantCulture);
 
     private static string Hash(Stream stream)
     {
@@ -183,5 +178,10 @@ public sealed class ImportDesk(
 }
 
 /// <summary>A file that an officer sends. <paramref name="Region"/>: region of minted numbers.</summary>
+/// <param name="Actor">Null while the hub is set up: whoever has its link imports as the operator does.</param>
 /// <param name="File">Seekable; stays the caller's.</param>
-public sealed record ImportOrder(Actor Actor, Stream File, int Region);
+public sealed record ImportOrder(Actor? Actor, Stream File, int Region, TableChoices Choices)
+{
+    /// <summary>For the record.</summary>
+    public string Who => Actor?.Member ?? RosterAct.Hub.Actor;
+}

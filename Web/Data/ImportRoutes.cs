@@ -1,41 +1,42 @@
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Api;
+using Web.Import;
 using Web.SignIn;
 
 namespace Web.Data;
 
-/// <summary>Files into the hub: a check, then the import of the very file that was checked. The body is the file itself.</summary>
+/// <summary>Rosters into the hub: a check, then the import of the very file that was checked.</summary>
 public sealed class ImportRoutes : IRoutes
 {
     /// <summary>Over the web; larger ones go in by <c>./hub import</c>.</summary>
     public const long FileMost = 64L << 20;
 
+    internal const string Lines = "application/x-ndjson";
+
     private const int DefaultRegion = 110108;
     private const int IdMost = 64;
-    private const string Bytes = "application/octet-stream";
-    private const string Lines = "application/x-ndjson";
 
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapPost("/imports/check", (HttpContext context, ImportDesk desk, Acting by, int? region = null, CancellationToken cancellation = default) =>
-            TakeAsync(context, by, region, (order, lines) => desk.CheckAsync(order, lines, cancellation), cancellation))
-            .Takes<Stream>(Bytes).Produces<ImportLine>(contentType: Lines);
-        api.MapPost("/imports", Import).Takes<Stream>(Bytes).Produces<ImportLine>(contentType: Lines);
+        api.MapPost("/imports/check", (HttpContext context, Acting by, int? region = null) => CheckAsync(context, new Importer(by), region))
+            .TakesTable().Produces<ImportLine>(contentType: Lines);
+        api.MapPost("/imports", (HttpContext context, Acting by, string? requestId = null, string? hash = null, string? tree = null, int? region = null) =>
+            ImportAsync(context, new Importer(by), requestId, hash, tree, region)).TakesTable().Produces<ImportLine>(contentType: Lines);
         api.MapGet("/imports/{id}", Fate);
     }
 
-    private static Task<IResult> Import(
-        HttpContext context, ImportDesk desk, Acting by, string? requestId = null, string? hash = null, string? tree = null,
-        int? region = null, CancellationToken cancellation = default) =>
+    internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
+        TakeAsync(context, by, region, (desk, order, lines) => desk.CheckAsync(order, lines, context.RequestAborted));
+
+    internal static Task<IResult> ImportAsync(HttpContext context, Importer by, string? requestId, string? hash, string? tree, int? region = null) =>
         requestId is not { Length: > 0 and <= IdMost } || hash is not { Length: 64 } || tree is not { Length: 64 }
-            ? TakeAsync(context, by, region, null, cancellation)
-            : TakeAsync(context, by, region, (order, lines) => desk.ImportAsync(order, requestId, hash, tree, lines, cancellation), cancellation);
+            ? TakeAsync(context, by, region, null)
+            : TakeAsync(context, by, region, (desk, order, lines) => desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted));
 
     private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportDesk desk, CancellationToken cancellation)
     {
@@ -43,43 +44,37 @@ public sealed class ImportRoutes : IRoutes
         return Answers.Ok(new ImportFateView(counts is not null, counts));
     }
 
-    private static async Task<IResult> TakeAsync(
-        HttpContext context, Acting by, int? region, Func<ImportOrder, ImportLines, Task>? work, CancellationToken cancellation)
+    private static async Task<IResult> TakeAsync(HttpContext context, Importer by, int? region, Func<ImportDesk, ImportOrder, ImportLines, Task>? work)
     {
         // Asked before a byte of the body is read.
-        if (DataRights.Rolls(by).Count == 0)
+        var refusal = by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? Rulebook.DataRolls
+            : region is < 100_000 or > 999_999 ? Rulebook.ImportRegion
+            : work is null ? Rulebook.Invalid
+            : null;
+        if (refusal is not null)
         {
-            return Answers.Refused(Rulebook.DataRolls);
-        }
-
-        if (region is { } code && code is < 100_000 or > 999_999)
-        {
-            return Answers.Refused(Rulebook.ImportRegion);
-        }
-
-        if (work is null)
-        {
-            return Answers.Refused(Rulebook.Invalid);
-        }
-
-        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
-        {
-            size.MaxRequestBodySize = FileMost;
+            return Answers.Refused(refusal);
         }
 
         await using var spool = context.RequestServices.GetRequiredService<Spool>().Create();
-        await context.Request.Body.CopyToAsync(spool, cancellation);
+        var (unreadable, choices) = await TableUpload.Receive(context, spool, FileMost, Rulebook.TooLarge);
+        if (unreadable is not null)
+        {
+            return Answers.Refused(unreadable);
+        }
+
         await using var lines = new ImportLines(context.Response);
         try
         {
-            await work(new ImportOrder(by, spool, region ?? DefaultRegion), lines);
+            var order = new ImportOrder(by.Officer, spool, region ?? DefaultRegion, choices with { Under = by.Under ?? choices.Under });
+            await work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines);
         }
         catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)
         {
             // The transaction may have been committed when the connection broke: the client asks.
             await lines.RefuseAsync(Rulebook.Uncertain);
         }
-        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
             // Whoever hung up has imported nothing.
         }
@@ -87,3 +82,8 @@ public sealed class ImportRoutes : IRoutes
         return Results.Empty;
     }
 }
+
+/// <summary>Who imports a roster.</summary>
+/// <param name="Officer">Null while the hub is set up; the route has checked the secret of its link then.</param>
+/// <param name="Under">The organisation to import into, whatever the request chooses.</param>
+internal sealed record Importer(Actor? Officer, string? Under = null);

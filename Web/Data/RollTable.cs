@@ -22,7 +22,7 @@ public static class RollTable
 
     private static readonly string[] Header = ["组织路径", "姓名", "类别", "手机", "入党日期", "组织关系", "职务"];
 
-    public static string[] PeopleHeader(bool numbers) => numbers ? [.. Header, "登记号码"] : Header;
+    public static string[] PeopleHeader(bool numbers) => numbers ? [.. Header, "登记号码", "部门"] : [.. Header, "部门"];
 
     public static object[] Cells(ExportNode node, IReadOnlyDictionary<string, ExportNode> nodes) =>
     [
@@ -46,10 +46,12 @@ public static class RollTable
         object[] cells =
         [
             PathOf(person.Path, nodes), person.Name, RosterWords.Of(person.Category), person.Phone ?? "",
-            person.JoinedOn is { } day && RosterWords.HasJoined(person.Category) ? day.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture) : "",
+            !RosterWords.HasJoined(person.Category) || person.Name == Withheld ? ""
+                : person.JoinedOn?.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture) ?? RosterWords.Unknown,
             RosterWords.Of(person.Relation), posts,
         ];
-        return numbers ? [.. cells, guarded && person.Number.Length > 0 ? $"'{person.Number}" : person.Number] : cells;
+        object[] number = numbers ? [guarded && person.Number.Length > 0 ? $"'{person.Number}" : person.Number] : [];
+        return [.. cells, .. number, person.Department ?? ""];
     }
 
     /// <summary>An example of each sheet, for those who fill one in.</summary>
@@ -61,10 +63,9 @@ public static class RollTable
     public static readonly object[] PersonExample =
         ["示例集团党委/研发党支部", "王小明", "正式党员", "13800000000", "2016-07-01", "在册", "书记"];
 
-    // A name that holds a path's separator, in either width, could not be read back.
     private static string PathOf(string path, IReadOnlyDictionary<string, ExportNode> nodes) =>
         string.Join('/', path.Split('/', StringSplitOptions.RemoveEmptyEntries)
-            .Select(id => nodes.TryGetValue(id, out var node) ? string.Join('-', node.Name.Split(['/', '>', '→', '／', '＞'])) : id));
+            .Select(id => nodes.TryGetValue(id, out var node) ? RosterPath.AsLevel(node.Name) : id));
 
     // A post on a node that is not on the member's path cannot be told by a path; the file leaves it out.
     private static string PostOf(ExportOffice office, ExportPerson person, IReadOnlyDictionary<string, ExportNode> nodes)

@@ -4,7 +4,6 @@ using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Exports;
@@ -22,7 +21,7 @@ public sealed class BaseFileRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/nodes/{id}/dues/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
-        api.MapPost("/nodes/{id}/dues/bases", Import).Takes<Stream>("application/octet-stream");
+        api.MapPost("/nodes/{id}/dues/bases", Import).TakesTable();
     }
 
     private static async Task<IResult> Template(string id, Acting by, BaseService bases, Looks looks, HubCalendar calendar, TimeProvider clock)
@@ -53,23 +52,10 @@ public sealed class BaseFileRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+        return await TableUpload.Take<BaseImport>(context, FileMost, Rulebook.DuesFile, async (file, choices) =>
         {
-            size.MaxRequestBodySize = FileMost;
-        }
-
-        using var body = new MemoryStream();
-        await context.Request.Body.CopyToAsync(body, context.RequestAborted);
-        body.Position = 0;
-        try
-        {
-            using var file = RosterFile.Open(body);
-            var (refusal, result) = await bases.Import(by, people, file.Tables.Take(1).SelectMany(static it => it.Rows), write == true);
+            var (refusal, result) = await bases.Import(by, people, file, write == true, choices);
             return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));
-        }
-        catch (FormatException)
-        {
-            return Rulebook.DuesFile;
-        }
+        }, Rulebook.TooLarge);
     }
 }

@@ -28,7 +28,10 @@ public sealed class AccountRoutes : IRoutes
         return new IdentitiesView(
             (await identities.StaffNumberOf(member, cancellation)).Text,
             [.. (await identities.Of(member, cancellation)).Select(it => new IdentityView(it.Provider, titles[it.Provider], it.Vouches))],
-            maySet, !maySet && await accounts.Load(member, cancellation) is { Hash: "" } or { MustChange: true });
+            maySet, !maySet && await accounts.Load(member, cancellation) is { Hash: "" } or { MustChange: true })
+        {
+            Department = await identities.DepartmentOf(member, cancellation),
+        };
     }
 
     private static async Task<Answer> Unlink(UnlinkRequest asked, HttpContext context, Identities identities, AccountService accounts, SessionCache sessions)
@@ -48,13 +51,20 @@ public sealed class AccountRoutes : IRoutes
         string id, Acting by, IOrganisationStore organisation, Identities identities, SecondFactors factors, CancellationToken cancellation) =>
         await organisation.Actor(id, cancellation) is { } member && Rights.AskPersonnel(by, member.Path) is null
             ? new MemberAccountView(await identities.StaffNumberOf(id, cancellation), await factors.IsOn(id), AccountRules.AskCode(by, member) is null)
+            {
+                Department = await identities.DepartmentOf(id, cancellation),
+            }
             : Rulebook.NotFound;
 }
 
 /// <summary>The member's 工号, and the outside identities that sign them in.</summary>
 /// <param name="NoPassword">The member has none yet, and may set one with an empty <c>current</c>.</param>
 /// <param name="NeedsCode">The member has none yet, and sets one after signing in with a code from their branch.</param>
-public sealed record IdentitiesView(string? StaffNumber, IdentityView[] Identities, bool NoPassword, bool NeedsCode);
+public sealed record IdentitiesView(string? StaffNumber, IdentityView[] Identities, bool NoPassword, bool NeedsCode)
+{
+    /// <summary>部门, as the roster names it.</summary>
+    public string? Department { get; init; }
+}
 
 /// <param name="Vouches">False after the password was changed, until the member has signed in from it with the new one.</param>
 public sealed record IdentityView(Provider Provider, string Title, bool Vouches);
@@ -62,4 +72,8 @@ public sealed record IdentityView(Provider Provider, string Title, bool Vouches)
 public sealed record UnlinkRequest(Provider? Provider);
 
 /// <param name="MayChange">The caller is above every office that the member holds.</param>
-public sealed record MemberAccountView(StaffNumber StaffNumber, bool HasFactor, bool MayChange);
+public sealed record MemberAccountView(StaffNumber StaffNumber, bool HasFactor, bool MayChange)
+{
+    /// <summary>部门, as the roster names it.</summary>
+    public string? Department { get; init; }
+}

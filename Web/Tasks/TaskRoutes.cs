@@ -28,7 +28,7 @@ public sealed class TaskRoutes : IRoutes
         api.MapGet("/task-books/{id}/nodes", async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
             Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation)));
         api.MapPost("/task-books/{id}/measures", async (string id, AddMeasures asked, Acting by, TaskService tasks) => Answers.Done((await tasks.Add(by, id, asked)).Refusal));
-        api.MapPost("/task-books/{id}/import", Import).Takes<Stream>("application/octet-stream");
+        api.MapPost("/task-books/{id}/import", Import).TakesTable();
         api.MapPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) => Answers.Done(await tasks.Step(by, id, asked)));
     }
 
@@ -55,9 +55,11 @@ public sealed class TaskRoutes : IRoutes
         return Results.File(file.ToArray(), File.ContentType, $"{File.Name}.{File.Ending}");
     }
 
-    private static async Task<Answer<TaskImport>> Import(string id, string? requestId, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
+    private static async Task<Answer<TaskImport>> Import(
+        string id, string? requestId, bool? check, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
     {
         var (refusal, book) = await tasks.Issued(by, id);
-        return refusal ?? await SmallTable.Take<TaskImport>(context, FileMost, Rulebook.TaskFile, async rows => Answers.Either(await sheet.Import(by, book!, requestId, rows)));
+        return refusal ?? await TableUpload.Take<TaskImport>(context, FileMost, Rulebook.TaskFile, async (file, choices) =>
+            Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true)));
     }
 }

@@ -29,16 +29,18 @@ public sealed class VenueRoutes : IRoutes
         api.MapPost("/venue-bookings/{id}/decide", async (string id, DecideBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Decide(by, id, asked)));
         api.MapPost("/venue-bookings/{id}/cancel", async (string id, CancelBooking asked, Acting by, VenueBookings bookings) => Answers.Done(await bookings.Cancel(by, id, asked)));
 
-        api.MapPost("/nodes/{id}/venues", Import).Takes<Stream>("application/octet-stream");
+        api.MapPost("/nodes/{id}/venues", Import).TakesTable();
         api.MapGet("/nodes/{id}/circle", async (string id, string? q, Acting by, Circle circle) => Answers.Found(await circle.View(by, id, q)));
         api.MapPost("/nodes/{id}/registered-place", async (string id, SetRegisteredPlace asked, Acting by, Circle circle) => Answers.Done(await circle.Set(by, id, asked)));
         api.MapPost("/circle-policy", async (SetCirclePolicy asked, Acting by, Circle circle) => Answers.Done(await circle.Set(by, asked)));
     }
 
-    private static async Task<Answer<VenuesImported>> Import(string id, string? system, string? requestId, Acting by, VenueSheet sheet, HttpContext context)
+    private static async Task<Answer<VenuesImported>> Import(
+        string id, string? system, string? requestId, bool? check, Acting by, VenueSheet sheet, HttpContext context)
     {
         CoordinateSystem? named = Enum.GetValues<CoordinateSystem>().Cast<CoordinateSystem?>().FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
         return VenueSheet.Ask(by, id, named)
-            ?? await SmallTable.Take<VenuesImported>(context, FileMost, Rulebook.VenueFile, async rows => Answers.Either(await sheet.Import(by, requestId, id, named!.Value, rows)));
+            ?? await TableUpload.Take<VenuesImported>(context, FileMost, Rulebook.VenueFile, async (file, choices) =>
+                Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true)));
     }
 }

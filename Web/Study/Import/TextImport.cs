@@ -1,6 +1,6 @@
 using System.Xml;
-using Grains.Organisation;
 using Grains.Rules;
+using Grains.Tables;
 using Web.Media;
 
 namespace Web.Study.Import;
@@ -27,7 +27,7 @@ internal static class TextImport
             }
             else
             {
-                ReadText(RosterText.Decode(file).Text, Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
+                ReadText(TableText.Decode(file).Text, Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
             }
         }
         catch (Exception fault) when (fault is InvalidDataException or IOException or XmlException or FormatException or ArgumentException or NotSupportedException)

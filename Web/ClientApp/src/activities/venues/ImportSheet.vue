@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { ref, shallowRef, watch } from 'vue'
+import TableImport from '@/member/tables/TableImport.vue'
+import { useTable } from '@/member/tables/useTable'
 import { post } from '@/shared/api/http'
 import type { CoordinateSystem, HostUnit, VenuesImported } from '@/shared/api/schema'
-import FormSheet from '@/shared/components/FormSheet.vue'
+import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import UnitSelect from '../UnitSelect.vue'
 import SystemSelect from './SystemSelect.vue'
@@ -11,11 +13,16 @@ const props = defineProps<{ units: HostUnit[] }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
 const { t } = useFormat()
 const [id, system] = [ref(props.units[0]!.id), ref<CoordinateSystem>()]
-const [file, done] = [shallowRef<File>(), shallowRef<VenuesImported>()]
+const done = shallowRef<VenuesImported>()
+// How a table is read does not depend on the system; writing it does, and is refused without one.
+const table = useTable((body) =>
+  post('/api/nodes/{id}/venues', body, { id: id.value, system: system.value ?? 'wgs84', check: true }),
+)
+const checked = table.checked
+watch(id, () => table.choose(table.choices.value))
 
-async function send(requestId: string) {
-  done.value = undefined
-  done.value = await post('/api/nodes/{id}/venues', file.value!, {
+async function write(requestId: string) {
+  done.value = await post('/api/nodes/{id}/venues', table.body(), {
     id: id.value,
     system: system.value,
     requestId,
@@ -25,25 +32,22 @@ async function send(requestId: string) {
 </script>
 
 <template>
-  <FormSheet
-    :title="t('venues.import.title')"
-    :confirm="t('venues.import.title')"
-    :cancel="t('act.close')"
-    testid="import-send"
-    :run="send"
-    @close="emit('close')"
-  >
-    <p class="quiet">{{ t('venues.import.hint') }}</p>
-    <UnitSelect v-model="id" :label="t('venues.fields.node')" :units="units" />
-    <SystemSelect v-model="system" />
-    <label class="field"
-      ><span>{{ t('venues.import.file') }}</span
-      ><input
-        type="file"
-        accept=".xlsx,.csv"
-        required
-        @change="file = ($event.target as HTMLInputElement).files?.[0]"
-    /></label>
-    <p v-if="done" role="status">{{ t('venues.import.done', done) }}</p>
-  </FormSheet>
+  <Sheet :title="t('venues.import.title')" :wide="!!checked && !done" @close="emit('close')">
+    <p v-if="done" role="status" data-testid="import-done">
+      {{ t('venues.import.done', { added: done.added, changed: done.changed }) }}
+    </p>
+    <template v-else>
+      <p v-if="!checked" class="quiet">{{ t('venues.import.hint') }}</p>
+      <UnitSelect v-model="id" :label="t('venues.fields.node')" :units="units" />
+      <SystemSelect v-model="system" />
+      <TableImport
+        :table="table"
+        :preview="checked?.preview"
+        :title="t('venues.import.read', { added: checked?.added, changed: checked?.changed })"
+        :confirm="t('venues.import.title')"
+        :write="write"
+      />
+    </template>
+    <button type="button" class="button bare" @click="emit('close')">{{ t('act.close') }}</button>
+  </Sheet>
 </template>

@@ -88,8 +88,8 @@ const words: typeof zh = {
   },
   import: {
     title: 'Import venues',
-    file: 'Table (XLSX or CSV)',
-    hint: 'The first row names the columns: name, address, longitude and latitude, and optionally kind, phone and seats. A venue of the same name is updated.',
+    hint: 'The table needs name, address, longitude and latitude, and may have kind, phone and seats. A venue of the same name is updated.',
+    read: 'To be added: {added}. To be updated: {changed}',
     done: 'Added: {added}. Updated: {changed}.',
   },
   circle: {

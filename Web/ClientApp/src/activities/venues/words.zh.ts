@@ -86,8 +86,8 @@ export default {
   },
   import: {
     title: '导入场地',
-    file: '表格（XLSX 或 CSV）',
-    hint: '第一行是列名：名称、地址、经度、纬度，还可以有类型、电话、座位。同名的场地会被更新。',
+    hint: '表格里要有名称、地址、经度、纬度，还可以有类型、电话、座位。同名的场地会被更新。',
+    read: '将新增 {added} 个场地，更新 {changed} 个',
     done: '新增 {added} 个，更新 {changed} 个。',
   },
   circle: {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, watch } from 'vue'
 import AdminPage from '@/admin/AdminPage.vue'
+import TablePreview from '@/member/tables/TablePreview.vue'
 import { get, post } from '@/shared/api/http'
 import type { DirectoryRun } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -102,6 +103,7 @@ onUnmounted(() => clearTimeout(timer))
           }}
         </p>
         <RefusalNote :refusal="start.refusal.value" />
+        <TablePreview v-if="latest?.reading" :preview="latest.reading" />
         <ul v-if="data.runs.length" class="list">
           <li v-for="it in data.runs" :key="it.id" data-testid="run" :data-state="it.state">
             <p class="spread">

@@ -45,7 +45,7 @@ const words: typeof zh = {
     limit:
       "The server stopped before the end. Lift the account's size limit (OpenLDAP: size.prtotal=unlimited).",
     search: "The server refused the search. Check Directory:Base and the account's rights.",
-    file: 'The file cannot be read, is cut off, or has no 工号 in its first line. Check Directory:File.',
+    file: 'The file cannot be read, or has lines that could be misread. Check Directory:File.',
     empty: 'No entry has a staff number. Check the file, or Directory:Base and Directory:StaffAttribute.',
     library: 'libldap is missing on this server. Install it and restart.',
     interrupted: 'The run was interrupted, by a restart for example. Read again.',

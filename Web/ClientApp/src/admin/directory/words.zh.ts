@@ -34,7 +34,7 @@ export default {
     account: '服务器不接受这个账号。请检查 Directory:User 和 Directory:Password。',
     limit: '服务器没给完就停了。请取消这个账号的条数限制（OpenLDAP：size.prtotal=unlimited）。',
     search: '服务器拒绝了查询。请检查 Directory:Base 和账号的权限。',
-    file: '文件读不了、不完整，或者第一行没有“工号”。请检查 Directory:File。',
+    file: '文件读不了，或者有可能读错的行。请检查 Directory:File。',
     empty: '没有一条带工号的记录。请检查文件，或 Directory:Base 和 Directory:StaffAttribute。',
     library: '这台服务器上没有 libldap。请安装它，然后重启。',
     interrupted: '读取中断了，比如系统重启。请再读一次。',

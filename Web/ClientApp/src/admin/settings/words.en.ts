@@ -109,7 +109,8 @@ const words: typeof zh = {
     'Directory:DingTalkAttribute':
       'Attribute with the DingTalk id ⚠ Employees must not be able to change it.',
     'Directory:FeishuAttribute': 'Attribute with the Feishu id ⚠ Employees must not be able to change it.',
-    'Directory:File': 'CSV file of the staff, instead of a server',
+    'Directory:File': 'Table of the staff (XLSX, XLS, ET or CSV), instead of a server',
+    'Directory:Columns': 'What columns are where their headings do not say it, such as 卡号=工号;备注=状态',
     'Directory:At': 'Time of the nightly run',
     'Feishu:Base': 'Address of the API',
     'Feishu:App': "App ID ⚠ This app also signs people in. Use only your company's own.",

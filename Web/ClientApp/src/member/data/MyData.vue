@@ -26,6 +26,7 @@ const next = ref<number>()
 const corrections = shallowRef<Correction[]>()
 const refusal = ref<Refusal>()
 const staffNumber = ref<string>()
+const department = ref<string>()
 const session = useSession()
 /** A former secretary or instructor has no desk that would lead to their file. */
 const hasFile = ref(false)
@@ -43,6 +44,7 @@ async function load() {
     ])
     hasFile.value = files.some((it) => it.member === session.me?.member)
     staffNumber.value = linked.staffNumber
+    department.value = linked.department
     corrections.value = mine.corrections
     looks.value = seen.looks
     next.value = seen.next
@@ -71,6 +73,7 @@ useNotice(['correction'], load)
       <section class="card stack">
         <p class="quiet">{{ t('data.mine.lead') }}</p>
         <p v-if="staffNumber">{{ t('data.fields.staffNumber') }} {{ staffNumber }}</p>
+        <p v-if="department">{{ t('data.fields.department') }} {{ department }}</p>
         <a class="button primary" href="/api/me/data.zip" download data-testid="my-data-download">{{
           t('data.mine.download')
         }}</a>

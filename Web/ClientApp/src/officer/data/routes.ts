@@ -7,6 +7,7 @@ export default [
     component: () => import('./Import.vue'),
     meta: {
       officer: true,
+      words: ['tables', 'tree'],
       tile: {
         order: 140,
         zh: ['导入名册', '组织和党员，先检查后写入'],

@@ -5,7 +5,7 @@ export default [
     path: '/org/dues',
     component: () => import('./Desk.vue'),
     meta: {
-      words: ['funds'],
+      words: ['funds', 'tables'],
       officer: true,
       posts: ['finance'],
       tile: {

@@ -46,9 +46,7 @@ export default {
   importLine:
     'The template lists the members you serve. Fill in the bases; empty rows are skipped. The kind is monthly pay unless you write 年薪, 个体, 退休, 农民, 学生, 失业 or 低保.',
   template: 'Download template',
-  chooseFile: 'Choose a file',
-  problems: '{n} problem; nothing was imported | {n} problems; nothing was imported',
-  checked: 'No problems. People: {n}. Sum of the bases in yuan: {amount}.',
+  checked: 'Bases of {n} person, {amount} in yuan | Bases of {n} people, {amount} in yuan together',
   imported: 'Imported for {n} person. | Imported for {n} people.',
   merged: '{name} (merged)',
   unfunded: 'Organisations below that have no balance and are not listed: {n}',

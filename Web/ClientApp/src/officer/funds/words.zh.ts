@@ -38,9 +38,7 @@ export default {
   importLine:
     '模板里已有你负责的党员，填上基数即可，没填的行会跳过。类别不填就是月薪，也可以填年薪、个体、退休、农民、学生、失业或低保。',
   template: '下载模板',
-  chooseFile: '选择文件',
-  problems: '有 {n} 处问题，没有导入任何内容',
-  checked: '没有问题：{n} 人，人民币基数合计 {amount}。',
+  checked: '读到 {n} 人的基数，人民币合计 {amount}',
   imported: '已导入 {n} 人的基数。',
   merged: '{name}（已合并）',
   whose: '查看单位',

@@ -16,6 +16,7 @@ const words: typeof zh = {
   month: 'Month',
   noBirthdays: 'Nobody joined the Party in this month.',
   years: '1 year | {n} years',
+  department: 'Department',
   staff: {
     title: 'Staff number',
     none: 'not entered',

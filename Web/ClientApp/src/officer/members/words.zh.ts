@@ -13,6 +13,7 @@ export default {
   month: '月份',
   noBirthdays: '这个月没有党员过政治生日。',
   years: '{n} 周年',
+  department: '部门',
   staff: {
     title: '工号',
     none: '未填写',

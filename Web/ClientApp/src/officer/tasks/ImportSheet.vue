@@ -1,57 +1,48 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
+import { computed, shallowRef } from 'vue'
+import TableImport from '@/member/tables/TableImport.vue'
+import { useTable } from '@/member/tables/useTable'
 import { link, post } from '@/shared/api/http'
 import type { TaskImport } from '@/shared/api/schema'
-import FormSheet from '@/shared/components/FormSheet.vue'
+import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
-/** Takes measures from a workbook: all of them, or none and what is wrong in which line. */
+/** Takes measures from a table: all of them, or none. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
-const { t, say } = useFormat()
-const file = shallowRef<File>()
-const result = shallowRef<TaskImport>()
+const { t } = useFormat()
+const done = shallowRef<TaskImport>()
+const table = useTable((body) => post('/api/task-books/{id}/import', body, { id: props.id, check: true }))
+const checked = table.checked
+const read = computed(() => checked.value?.preview.sheets.reduce((sum, it) => sum + it.records, 0))
 
-function choose(event: Event) {
-  file.value = (event.target as HTMLInputElement).files?.[0]
-  result.value = undefined
-}
-async function send(requestId: string) {
-  result.value = await post('/api/task-books/{id}/import', file.value!, { id: props.id, requestId })
+async function write(requestId: string) {
+  checked.value = await post('/api/task-books/{id}/import', table.body(), { id: props.id, requestId })
+  if (checked.value.problems.length) return
+  done.value = checked.value
   emit('changed')
-  if (result.value.added && !result.value.known) emit('close')
+  if (!done.value.known) emit('close')
 }
 </script>
 
 <template>
-  <FormSheet
-    :title="t('tasks.import')"
-    :confirm="t('tasks.issue')"
-    :cancel="t('act.close')"
-    testid="import-confirm"
-    :run="send"
-    @close="emit('close')"
-  >
-    <p class="quiet">{{ t('tasks.importLine') }}</p>
-    <a class="link" :href="link('/api/task-books/template.xlsx')" download>{{ t('tasks.template') }}</a>
-    <label class="field"
-      ><span>{{ t('tasks.file') }}</span
-      ><input type="file" accept=".xlsx,.csv" required data-testid="import-file" @change="choose"
-    /></label>
-    <div v-if="result" role="status" data-testid="import-result">
-      <p>
-        {{
-          t(result.problems.length ? 'tasks.refused' : 'tasks.imported', {
-            n: result.added,
-            known: result.known,
-          })
-        }}
+  <Sheet :title="t('tasks.import')" :wide="!!checked && !done" @close="emit('close')">
+    <p v-if="done" role="status" data-testid="import-done">
+      {{ t('tasks.imported', { n: done.added, known: done.known }) }}
+    </p>
+    <template v-else>
+      <p v-if="!checked" class="quiet">
+        {{ t('tasks.importLine') }}
+        <a class="link" :href="link('/api/task-books/template.xlsx')" download>{{ t('tasks.template') }}</a>
       </p>
-      <ul class="list small">
-        <li v-for="it in result.problems" :key="it.line">
-          {{ t('tasks.line', { n: it.line }) }} {{ say(it) }}
-        </li>
-      </ul>
-    </div>
-  </FormSheet>
+      <TableImport
+        :table="table"
+        :preview="checked?.preview"
+        :title="t('tasks.read', { n: read })"
+        :confirm="t('tasks.issue')"
+        :write="write"
+      />
+    </template>
+    <button type="button" class="button bare" @click="emit('close')">{{ t('act.close') }}</button>
+  </Sheet>
 </template>

@@ -1,6 +1,6 @@
 import type { RouteRecordRaw } from 'vue-router'
 
-const meta = { officer: true, words: ['assessment'] }
+const meta = { officer: true, words: ['assessment', 'tables'] }
 
 export default [
   { path: '/org/tasks', component: () => import('./Books.vue'), meta },

@@ -31,10 +31,8 @@ const words: typeof zh = {
   import: 'Import XLSX',
   importLine: 'One measure a line. Those that the book has already are left out.',
   template: 'Download the template',
-  file: 'File',
+  read: '{n} measure was read. Please check | {n} measures were read. Please check',
   imported: 'Imported: {n}. In the book already: {known}.',
-  refused: 'Nothing was imported. Correct these lines and choose the file again.',
-  line: 'Line {n}:',
   state: {
     overdue: 'Overdue',
     handedIn: 'To be accepted',

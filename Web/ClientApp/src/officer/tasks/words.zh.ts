@@ -29,10 +29,8 @@ export default {
   import: '导入 XLSX',
   importLine: '一行一项举措。任务书里已有的不会重复导入。',
   template: '下载模板',
-  file: '文件',
+  read: '读到 {n} 项举措，请核对',
   imported: '导入了 {n} 项，另有 {known} 项原来就有。',
-  refused: '没有导入任何内容。请改正下面几行，再选一次文件。',
-  line: '第 {n} 行：',
   state: {
     overdue: '已过期限',
     handedIn: '等认定',

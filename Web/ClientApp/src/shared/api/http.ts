@@ -93,7 +93,7 @@ function read(path: string): Promise<unknown> {
 async function call(method: string, path: string, body?: unknown): Promise<unknown> {
   const headers: Record<string, string> = { Accept: 'application/json' }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
-  const isFile = body instanceof Blob
+  const isFile = body instanceof Blob || body instanceof FormData
   if (body !== undefined && !isFile) headers['Content-Type'] = 'application/json'
   let response: Response
   try {

@@ -5,7 +5,7 @@ import { onBeforeUnmount, onMounted, ref, useId } from 'vue'
  * A sheet from the bottom on phones, a dialog on wide screens. The native element keeps focus inside, closes on
  * Escape and puts everything else out of reach. Mount it to open it.
  */
-defineProps<{ title: string }>()
+defineProps<{ title: string; wide?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 const dialog = ref<HTMLDialogElement>()
 const heading = useId()
@@ -22,6 +22,7 @@ const leave = () => tap.beside && !tap.typed && emit('close')
 <template>
   <dialog
     ref="dialog"
+    :class="{ roomy: wide }"
     :aria-labelledby="heading"
     @cancel.self.prevent="emit('close')"
     @close="emit('close')"
@@ -47,6 +48,9 @@ dialog {
   border-radius: var(--r-l) var(--r-l) 0 0;
   background: var(--surface);
   color: var(--ink);
+}
+dialog.roomy {
+  max-width: 1100px;
 }
 dialog::backdrop {
   background: rgb(20 15 10 / 45%);

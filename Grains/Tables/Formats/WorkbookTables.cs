@@ -1,18 +1,17 @@
 using System.Globalization;
 using System.IO.Compression;
+using System.Text;
 using System.Xml;
-using Grains.Organisation;
 
-namespace Web.Import;
+namespace Grains.Tables.Formats;
 
 /// <summary>
-/// The visible sheets of a workbook, read forwards through its parts: a row is held at a time, besides the table of shared
-/// texts. Formulas count as what they last came to; dates are told by their cell's format. A small file may unpack to
+/// The sheets of an XLSX file, read forwards through its parts: a row is held at a time, besides the table of shared
+/// texts. Formulas count as what they last came to. A small file may unpack to
 /// anything, so every part is counted while it is unpacked.
 /// </summary>
 internal sealed class WorkbookTables : IDisposable
 {
-    private const int SheetsMost = 200;
     /// <summary>Unpacked size of all sheets together: a million people are some 400 MB.</summary>
     private const long SheetsSizeMost = 512L << 20;
     /// <summary>Unpacked size of the shared texts, of which all are held.</summary>
@@ -21,6 +20,8 @@ internal sealed class WorkbookTables : IDisposable
     private const long SmallMost = 16L << 20;
     /// <summary>Beyond that a part unpacks to at most so many times its packed size; office files stay below twenty.</summary>
     private const int RatioMost = 50;
+    /// <summary>Excel itself takes no more.</summary>
+    private const int StylesMost = 65_536;
 
     private readonly ZipArchive _package;
     private readonly Dictionary<string, ZipArchiveEntry> _parts;
@@ -33,9 +34,9 @@ internal sealed class WorkbookTables : IDisposable
         Tables = Read();
     }
 
-    public IReadOnlyList<RosterTable> Tables { get; }
+    public IReadOnlyList<Table> Tables { get; }
 
-    /// <exception cref="FormatException">It is no workbook that can be read.</exception>
+    /// <exception cref="TableException">It is no workbook that can be read.</exception>
     public static WorkbookTables Open(Stream stream)
     {
         ZipArchive? package = null;
@@ -44,10 +45,10 @@ internal sealed class WorkbookTables : IDisposable
             package = new ZipArchive(stream, ZipArchiveMode.Read, leaveOpen: true);
             return new WorkbookTables(package);
         }
-        catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or UriFormatException or NotSupportedException)
+        catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or FormatException or NotSupportedException)
         {
             package?.Dispose();
-            throw new FormatException("the file is no workbook that can be read", fault);
+            throw fault as TableException ?? TableException.Broken(inner: fault);
         }
     }
 
@@ -57,34 +58,42 @@ internal sealed class WorkbookTables : IDisposable
     internal static WorkbookXml Xml(ZipArchiveEntry part, long most)
     {
         Check(part.Length, part.CompressedLength, most);
-        return new WorkbookXml(part.Open(), part.Length);
+        return new WorkbookXml(new StreamReader(part.Open(), Encoding.UTF8), part.Length);
     }
 
     private static void Check(long size, long packed, long most)
     {
-        if (size > Math.Min(most, Math.Max(SmallMost, packed * RatioMost)))
+        most = Math.Min(most, Math.Max(SmallMost, packed * RatioMost));
+        if (size > most)
         {
-            throw new InvalidDataException("larger than a roster can be");
+            throw TableException.Swollen(most);
         }
     }
 
-    private List<RosterTable> Read()
+    private List<Table> Read()
     {
-        var name = Links("").Values.FirstOrDefault(static link => link.Type == "officeDocument").Part
-            ?? throw new InvalidDataException("the package has no workbook");
+        var name = Links("").Values.FirstOrDefault(static link => link.Type == "officeDocument").Part ?? "";
+        if (!_parts.ContainsKey(name) || name.StartsWith("word/", StringComparison.Ordinal) || name.EndsWith(".bin", StringComparison.Ordinal))
+        {
+            throw name.StartsWith("word/", StringComparison.Ordinal) ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
+                : name.EndsWith(".bin", StringComparison.Ordinal) ? TableException.Other(" XLSB 文件", "an XLSB file")
+                : _parts.ContainsKey("content.xml") ? TableException.Other(" OpenDocument 文件", "an OpenDocument file")
+                : TableException.Other("压缩包，里面不是工作簿", "an archive that is no workbook");
+        }
+
         var links = Links(name);
         var shared = Of("sharedStrings") is { } texts ? Shared(texts) : [];
         var (sheets, from1904) = Sheets(_parts[name]);
-        var formats = new WorkbookFormats(Of("styles"), from1904);
-        var tables = new List<RosterTable>();
+        var styles = Of("styles") is { } formats ? Styles(formats) : [];
+        var tables = new List<Table>();
         var (size, packed) = (0L, 0L);
-        foreach (var (title, id) in sheets)
+        foreach (var (title, id, isHidden) in sheets)
         {
             if (links.TryGetValue(id, out var link) && link.Type == "worksheet" && _parts.TryGetValue(link.Part, out var part))
             {
                 (size, packed) = (size + part.Length, packed + part.CompressedLength);
                 Check(size, packed, SheetsSizeMost);
-                tables.Add(new WorkbookSheet(part, shared, formats).Table(title));
+                tables.Add(new WorkbookSheet(part, shared, styles, from1904).Table(title) with { IsHidden = isHidden });
             }
         }
 
@@ -116,22 +125,23 @@ internal sealed class WorkbookTables : IDisposable
         return links;
     }
 
-    private static (List<(string Name, string Id)> Visible, bool From1904) Sheets(ZipArchiveEntry book)
+    private static (List<(string Name, string Id, bool IsHidden)> Sheets, bool From1904) Sheets(ZipArchiveEntry book)
     {
-        var (sheets, from1904) = (new List<(string, string)>(), false);
+        var (sheets, from1904) = (new List<(string, string, bool)>(), false);
         using var xml = Xml(book, SmallMost);
         while (xml.Next())
         {
             if (xml.Is("workbookPr"))
             {
-                from1904 = xml["date1904"] is "1" or "true";
+                // Excel adds a second element of this name, which says nothing about dates.
+                from1904 |= xml["date1904"] is "1" or "true";
             }
-            else if (xml.Is("sheet") && xml["state"] is null or "visible" && xml["id"] is { } id)
+            else if (xml.Is("sheet") && xml["id"] is { } id)
             {
-                sheets.Add((xml["name"] ?? "", id));
-                if (sheets.Count > SheetsMost)
+                sheets.Add((xml["name"] ?? "", id, xml["state"] is not (null or "visible")));
+                if (sheets.Count > TableFile.SheetsMost)
                 {
-                    throw new InvalidDataException("more sheets than a roster has");
+                    throw TableException.TooManySheets(TableFile.SheetsMost);
                 }
             }
         }
@@ -147,84 +157,38 @@ internal sealed class WorkbookTables : IDisposable
         {
             if (xml.Is("si"))
             {
-                texts.Add(xml.Text());
+                texts.Add(WorkbookSheet.Unescaped(xml.Text()));
             }
         }
 
         return texts;
     }
-}
 
-/// <summary>Which cell formats show a number as a day.</summary>
-internal sealed class WorkbookFormats
-{
-    private readonly HashSet<int> _days = [];
-    // Days are counted from 1904 instead of 1900.
-    private readonly bool _from1904;
-
-    public WorkbookFormats(ZipArchiveEntry? styles, bool from1904)
+    /// <summary>The format of each style, by the number with which cells name it.</summary>
+    private static List<CellFormat> Styles(ZipArchiveEntry part)
     {
-        _from1904 = from1904;
-        if (styles is null)
-        {
-            return;
-        }
-
-        var own = new HashSet<int>();
-        var index = 0;
-        using var xml = WorkbookTables.Xml(styles, long.MaxValue);
+        var (codes, formats, styles) = (new Dictionary<int, string?>(), new Dictionary<int, CellFormat>(), new List<CellFormat>());
+        using var xml = Xml(part, long.MaxValue);
         while (xml.Next())
         {
-            if (xml.Is("numFmt") && Id(xml) is { } id && ShowsDay(xml["formatCode"] ?? ""))
+            if (xml.Is("numFmt"))
             {
-                own.Add(id);
+                codes.TryAdd(Id(xml), xml["formatCode"]);
             }
             else if (xml.Is("cellXfs"))
             {
                 for (var depth = xml.Depth; xml.Next(depth);)
                 {
-                    if (xml.Is("xf"))
+                    if (xml.Is("xf") && styles.Count < StylesMost && Id(xml) is var id)
                     {
-                        if (Id(xml) is (>= 14 and <= 17) or 22 or (>= 27 and <= 36) or (>= 50 and <= 58) || own.Contains(Id(xml) ?? 0))
-                        {
-                            _days.Add(index);
-                        }
-
-                        index++;
+                        styles.Add(formats.TryGetValue(id, out var known) ? known : formats[id] = CellFormat.Of(id, codes.GetValueOrDefault(id)));
                     }
                 }
             }
         }
 
-        static int? Id(WorkbookXml xml) => int.TryParse(xml["numFmtId"], CultureInfo.InvariantCulture, out var id) ? id : null;
-    }
+        return styles;
 
-    public bool IsDay(int style) => _days.Contains(style);
-
-    /// <summary>The day that a serial number means; null where it is none.</summary>
-    public string? Day(double serial)
-    {
-        var days = serial + (_from1904 ? 1462 : 0);
-        return days is >= 1 and < 2_958_466
-            ? DateTime.FromOADate(days).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
-            : null;
-    }
-
-    // Outside of quotes and brackets y, m and d stand for parts of a day.
-    private static bool ShowsDay(string code)
-    {
-        var (quoted, bracket, year, day) = (false, false, false, false);
-        foreach (var sign in code)
-        {
-            quoted ^= sign == '"';
-            bracket = sign == '[' || (bracket && sign != ']');
-            if (!quoted && !bracket)
-            {
-                year |= sign is 'y' or 'Y' or 'e';
-                day |= sign is 'd' or 'D' or 'm' or 'M';
-            }
-        }
-
-        return year && day;
+        static int Id(WorkbookXml xml) => int.TryParse(xml["numFmtId"], CultureInfo.InvariantCulture, out var id) ? id : 0;
     }
 }

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Xml;
 
-namespace Web.Import;
+namespace Grains.Tables.Formats;
 
 /// <summary>
 /// Reads the XML of a workbook's part, one element at a time, and never holds more than a roster needs: what unpacks to
@@ -28,20 +28,16 @@ internal sealed class WorkbookXml : IDisposable
     };
 
     private readonly char[] _chunk = new char[1_024];
-    private readonly Bounded _text;
     private readonly XmlReader _reader;
 
     /// <param name="most">Characters that the part may have.</param>
-    public WorkbookXml(Stream stream, long most)
+    /// <param name="mayHaveSections">CDATA is read. Only for text that is in memory already: a section has no limit of its own.</param>
+    public WorkbookXml(TextReader text, long most, bool mayHaveSections = false)
     {
         var settings = Settings.Clone();
         settings.NameTable = new FewNames();
-        _text = new Bounded(new StreamReader(stream, Encoding.UTF8), most);
-        _reader = XmlReader.Create(_text, settings);
+        _reader = XmlReader.Create(new Bounded(text, most, mayHaveSections), settings);
     }
-
-    /// <summary>How much of the part is read, 0–1.</summary>
-    public double Share => _text.Share;
 
     public int Depth => _reader.Depth;
 
@@ -69,6 +65,9 @@ internal sealed class WorkbookXml : IDisposable
 
     /// <summary>Whether it stands on an element of this name, whatever the prefix.</summary>
     public bool Is(string name) => _reader.LocalName == name;
+
+    /// <summary>An attribute that has no prefix; null where it is missing.</summary>
+    public string? Own(string name) => _reader.GetAttribute(name);
 
     /// <summary>An attribute by its name without prefix; null where it is missing.</summary>
     public string? this[string name]
@@ -102,7 +101,7 @@ internal sealed class WorkbookXml : IDisposable
             {
                 Skip();
             }
-            else if (_reader.NodeType is XmlNodeType.Text or XmlNodeType.SignificantWhitespace)
+            else if (_reader.NodeType is XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.SignificantWhitespace)
             {
                 for (int read; (read = _reader.ReadValueChunk(_chunk, 0, _chunk.Length)) > 0;)
                 {
@@ -136,13 +135,11 @@ internal sealed class WorkbookXml : IDisposable
     private bool Read() => _reader.Read() && (_reader.Depth <= DepthMost ? true : throw new XmlException("too deep"));
 
     /// <summary>Counts characters as they are unpacked: all of them, and those since a tag began.</summary>
-    private sealed class Bounded(TextReader inner, long most) : TextReader
+    private sealed class Bounded(TextReader inner, long most, bool mayHaveSections) : TextReader
     {
         private long _all;
         private int _piece;
         private char _before;
-
-        public double Share => Math.Min(1, (double)_all / Math.Max(1, most));
 
         public override int Read(char[] buffer, int index, int count)
         {
@@ -150,7 +147,7 @@ internal sealed class WorkbookXml : IDisposable
             foreach (var sign in buffer.AsSpan(index, read))
             {
                 // "<![" begins a section in which "<" begins nothing.
-                if (sign == '[' && _before == '!' && _piece == 1)
+                if (sign == '[' && _before == '!' && _piece == 1 && !mayHaveSections)
                 {
                     throw new XmlException("no part of a workbook has such a section");
                 }

@@ -1,0 +1,218 @@
+using System.Text.RegularExpressions;
+using Grains.Rules;
+using Grains.Tables;
+
+namespace Grains.Organisation;
+
+/// <summary>One person as a line of a file has them. What the line leaves empty is null.</summary>
+/// <param name="Lineage">Their organisation, from the root down.</param>
+internal sealed record ListedPerson(RosterPlace At, RosterNode[] Lineage, string Name, Category Category, Relation Relation)
+{
+    public RosterNode Node => Lineage[^1];
+
+    /// <summary>The file names the organisation, and it is not just the chosen one.</summary>
+    public bool IsPlaced { get; init; }
+
+    /// <summary>The category is not just the usual one.</summary>
+    public bool SaysCategory { get; init; }
+
+    public bool SaysRelation { get; init; }
+
+    public string? Phone { get; init; }
+
+    public TableDate? Joined { get; init; }
+
+    /// <summary>The cell says that nobody knows the day, so the registration number does not tell it either.</summary>
+    public bool IsJoinedUnknown { get; init; }
+
+    /// <summary>As it is written; not yet judged.</summary>
+    public string Number { get; init; } = "";
+
+    public string? StaffNumber { get; init; }
+
+    public string? Department { get; init; }
+
+    /// <summary>Null where the sheet has no such column.</summary>
+    public RosterPosts? Posts { get; init; }
+
+    /// <summary>The column of posts lists Party posts only.</summary>
+    public bool IsPartyColumn { get; init; }
+}
+
+/// <summary>Reads the cells of a person's line, and adds what is wrong with any of them to the problems.</summary>
+internal sealed partial class RosterCells(TableReading reading, DateOnly today)
+{
+    private const int NameMost = 50;
+    private const int DepartmentMost = 100;
+
+    private readonly List<TableProblem> _problems = reading.Problems;
+
+    /// <summary>Null where the line has no organisation, name or standing to go on with.</summary>
+    public ListedPerson? Read(TableRecord row, RosterNode[]? lineage, bool isPlaced)
+    {
+        var name = Name(row);
+        var staffNumber = StaffNumber(row);
+        var cell = row.Plain(RosterColumn.Category);
+        var stated = RosterWords.ToCategory(cell);
+        var isWrong = stated is null && !RosterWords.SaysNoCategory(cell);
+        var relation = RosterWords.ToRelation(row.Plain(RosterColumn.Relation));
+        Add(isWrong ? TableProblem.Word(row.Line, RosterColumn.Category) : null);
+        Add(relation is null ? TableProblem.Word(row.Line, RosterColumn.Relation) : null);
+        var phone = Phone(row, name);
+        var isJoinedUnknown = row.Plain(RosterColumn.Joined) is RosterWords.Unknown or "未知" or "不明" or "待查" or "待核实";
+        var joined = isJoinedUnknown ? null : Joined(row);
+        // 中共党员 alone is also what offices write for somebody on probation.
+        var told = stated is null || (stated == Category.Full && !cell.Contains("正式", StringComparison.Ordinal)) ? Told(row, joined) : null;
+        var category = told ?? stated ?? Category.Full;
+        Add(joined is not null && !RosterWords.HasJoined(category) ? RosterProblem.NotJoined(row.Line) : null);
+        var posts = Posts(row);
+        var department = Written(row, RosterColumn.Department, DepartmentMost);
+        if (lineage is null || name is null || isWrong || relation is null)
+        {
+            return null;
+        }
+
+        if (told is { } other && other != Category.Full)
+        {
+            reading.Note(
+                "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、转正日期或标题",
+                $"People who are taken for {RosterWords.Of(other)}, by a remark, the day of confirmation or a title: {{n}}", name);
+        }
+
+        return new ListedPerson(new RosterPlace(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
+        {
+            IsPlaced = isPlaced, SaysCategory = (told ?? stated) is not null, SaysRelation = row.Plain(RosterColumn.Relation).Length > 0,
+            Phone = phone, Joined = joined, IsJoinedUnknown = isJoinedUnknown, Number = row.Plain(RosterColumn.Number),
+            StaffNumber = staffNumber, Department = department, Posts = posts, IsPartyColumn = row.Sheet.IsExact(RosterColumn.Post),
+        };
+    }
+
+    private void Add(TableProblem? problem)
+    {
+        if (problem is not null)
+        {
+            _problems.Add(problem);
+        }
+    }
+
+    private string? Written(TableRecord row, TableField column, int most)
+    {
+        var cell = row.Text(column);
+        var problem = cell.Length > most && cell.EnumerateRunes().Count() > most ? RosterProblem.TooLong(row.Line, column, most)
+            : TableText.HasHidden(cell) ? RosterProblem.Hidden(row.Line, column) : null;
+        Add(problem);
+        return cell.Length > 0 && problem is null ? cell : null;
+    }
+
+    private string? Name(TableRecord row)
+    {
+        if (Written(row, RosterColumn.Name, NameMost) is not { } cell)
+        {
+            Add(row.Plain(RosterColumn.Name).Length == 0 ? TableProblem.Blank(row.Line, RosterColumn.Name) : null);
+            return null;
+        }
+
+        var name = RosterWords.ToName(OnProbation().Replace(cell, ""));
+        Add(name is null ? RosterProblem.Name(row.Line) : null);
+        return name;
+    }
+
+    private string? StaffNumber(TableRecord row)
+    {
+        var cell = row.Plain(RosterColumn.StaffNumber);
+        var staffNumber = cell.Length == 0 ? null : RosterWords.ToStaffNumber(cell);
+        Add(staffNumber is not null || cell.Length == 0 ? null
+            : TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.StaffNumber) : RosterProblem.StaffNumber(row.Line));
+        return staffNumber;
+    }
+
+    private string? Phone(TableRecord row, string? name)
+    {
+        var cell = row.Plain(RosterColumn.Phone);
+        if (cell.Length == 0 || RosterWords.ToPhone(cell) is not null)
+        {
+            return RosterWords.ToPhone(cell);
+        }
+
+        // The column has the format of an amount.
+        if (RosterWords.ToPhone(Decimals().Replace(cell, "")) is { } whole)
+        {
+            return whole;
+        }
+
+        if (cell.Length <= Table.CellMost && RosterWords.ToPhones(cell) is [var first, ..])
+        {
+            reading.Note(
+                "phone-first", "{n} 人的电话栏里不止一个号码或另有文字，只取一个，手机号优先",
+                "Phone cells that hold more than one number; the mobile is taken: {n}", $"{name} {first}");
+            return first;
+        }
+
+        Add(TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.Phone) : RosterProblem.Phone(row.Line, cell));
+        return null;
+    }
+
+    private TableDate? Joined(TableRecord row)
+    {
+        if (row.Date(RosterColumn.Joined, _problems) is not { } joined)
+        {
+            return null;
+        }
+
+        var problem = !joined.IsInOneMonth ? RosterProblem.NoMonth(row.Line)
+            : joined.First > today ? RosterProblem.Future(row.Line)
+            : joined.First < RosterWords.Earliest ? RosterProblem.Early(row.Line)
+            : null;
+        Add(problem);
+        return problem is null ? joined : null;
+    }
+
+    /// <summary>The category by what else the line says, or the lines above it.</summary>
+    private Category? Told(TableRecord row, TableDate? joined)
+    {
+        if (row.Plain(RosterColumn.Probation) is "是" or "Y" or "y" or "√"
+            || row.Row.Cells.Any(static it => it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))))
+        {
+            return Category.Probationary;
+        }
+
+        if (RosterWords.ToCategory(row.Plain(RosterColumn.Remark)) is { } remarked and not Category.Guest)
+        {
+            return remarked;
+        }
+
+        if (TableDate.Read(row.Plain(RosterColumn.Confirmed)) is { } confirmed)
+        {
+            return confirmed.First > today ? Category.Probationary : Category.Full;
+        }
+
+        // Probation lasts a year. An empty cell beside an older date is a gap in the file.
+        return row.Sheet.Has(RosterColumn.Confirmed) && joined?.Last > today.AddYears(-1) ? Category.Probationary
+            : row.Sheet.Sections.AsEnumerable().Reverse().Take(2).Append(row.Sheet.Name).Concat(row.Sheet.Titles.Take(1))
+                .Select(Captions.CategoryIn).FirstOrDefault(static it => it is not null);
+    }
+
+    private RosterPosts? Posts(TableRecord row)
+    {
+        if (!row.Sheet.Has(RosterColumn.Post))
+        {
+            return null;
+        }
+
+        var (cell, isParty) = (row.Plain(RosterColumn.Post), row.Sheet.IsExact(RosterColumn.Post));
+        var posts = cell.Length is 0 or > Table.CellMost ? new RosterPosts([], [], []) : RosterPost.Read(cell, isParty);
+        Add(cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
+            : isParty && posts.Unknown.Count > 0 ? TableProblem.Word(row.Line, RosterColumn.Post) : null);
+        return posts;
+    }
+
+    [GeneratedRegex(@"(?<=.)\s*[(（]预备(党员)?[)）]$")]
+    private static partial Regex OnProbation();
+
+    /// <summary>Not 预备役, and not 2019年预备党员转正.</summary>
+    [GeneratedRegex(@"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$")]
+    private static partial Regex Probationary();
+
+    [GeneratedRegex(@",(?=[0-9]{3})|\.0+$")]
+    private static partial Regex Decimals();
+}

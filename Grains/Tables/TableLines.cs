@@ -1,0 +1,103 @@
+using System.Text.RegularExpressions;
+
+namespace Grains.Tables;
+
+/// <summary>Tells records from the other lines below the headings: totals, signatures, notes, sections and unfilled lines.</summary>
+internal static partial class TableLines
+{
+    private const int LabelMost = 200;
+
+    /// <summary>Null: it is a record, or has to be judged as one.</summary>
+    /// <param name="above">What the line above it was.</param>
+    public static LineKind? KindOf(TableRow row, TableHeadings headings, LineKind? above)
+    {
+        var (first, filled) = (-1, 0);
+        for (var column = 0; column < row.Cells.Length; column++)
+        {
+            if (!string.IsNullOrWhiteSpace(row.Cells[column]) && !row.Merged.Has(column) && !IsSerial(row, column, headings)
+                && !(row.Cells[column].Length <= 4 && TableText.IsNothing(TableText.Tidy(row.Cells[column]))))
+            {
+                (first, filled) = (first < 0 ? column : first, filled + 1);
+            }
+        }
+
+        if (first < 0)
+        {
+            return LineKind.Unfilled;
+        }
+
+        var key = headings.ColumnOf(headings.Shape!.Key);
+        var label = TableText.Squeeze(TableText.Shorten(row[first], LabelMost));
+        var hasKey = !string.IsNullOrWhiteSpace(row[key]);
+        if (Total().IsMatch(label) || (first < key && row[key].Length <= LabelMost && Total().IsMatch(TableText.Squeeze(row[key]))))
+        {
+            return LineKind.Total;
+        }
+
+        // Further right such words are prose in a record whose first cells continue the line above.
+        if (first <= 1 || !hasKey || filled <= 2)
+        {
+            if (Note().IsMatch(label))
+            {
+                return LineKind.Note;
+            }
+
+            if (Signature().IsMatch(label))
+            {
+                return LineKind.Signature;
+            }
+        }
+
+        return filled > 1 && (hasKey || HasValues(row, headings)) ? null : Lone(row, headings, first, label, above);
+    }
+
+    // One cell, or only cells that are not read.
+    private static LineKind? Lone(TableRow row, TableHeadings headings, int column, string label, LineKind? above)
+    {
+        var key = headings.Shape!.Key;
+        if (column == headings.ColumnOf(key))
+        {
+            // A name alone is a record; a sentence or the name of a branch in its place is not.
+            return column > 0 || key.Fits is null || key.Fits(label) ? null
+                : Section().IsMatch(label) ? LineKind.Section
+                : Day().IsMatch(label) ? LineKind.Signature
+                : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
+                : null;
+        }
+
+        return Day().IsMatch(label) ? LineKind.Signature
+            : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
+            : column <= 1 && !IsSerial(row, 0, headings) && !Number().IsMatch(label) ? LineKind.Section
+            : HasValues(row, headings) && Number().IsMatch(label) ? null
+            : LineKind.Unfilled;
+    }
+
+    private static bool HasValues(TableRow row, TableHeadings headings) => row.Cells.Index().Any(it =>
+        !row.Merged.Has(it.Index) && headings.FieldOf(it.Index) is not null && !TableText.IsNothing(TableText.Tidy(it.Item)));
+
+    private static bool IsSerial(TableRow row, int column, TableHeadings headings) =>
+        column == 0 && row[0] is { Length: > 0 and <= 8 } cell && char.IsDigit(cell[^1]) && cell.All(char.IsDigit) && headings.FieldOf(0) is null;
+
+    [GeneratedRegex(@"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
+        + "|^(以上|本支部|支部)?共(计|有)?(党员)?:?[0-9]+[人名个项].*")]
+    private static partial Regex Total();
+
+    [GeneratedRegex(@"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)")]
+    private static partial Regex Note();
+
+    [GeneratedRegex(@"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)(人|员|单位|日期|时间)?(:|$))"
+        + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页")]
+    private static partial Regex Signature();
+
+    [GeneratedRegex(@"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$")]
+    private static partial Regex Day();
+
+    [GeneratedRegex(@"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$")]
+    private static partial Regex Section();
+
+    [GeneratedRegex(@"[。;!]|^[0-9]{1,2}[.、]\D{8}|^.{30}")]
+    private static partial Regex Sentence();
+
+    [GeneratedRegex("^[-+0-9.,]+$")]
+    private static partial Regex Number();
+}

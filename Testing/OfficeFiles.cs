@@ -1,0 +1,13 @@
+using Grains.Tables;
+
+namespace Testing;
+
+/// <summary>Tables as offices have them. All people and details in them are invented.</summary>
+public static class OfficeFiles
+{
+    /// <param name="start">The beginning of its name, such as <c>02</c>.</param>
+    public static string PathOf(string start) =>
+        Directory.GetFiles(Path.Combine(Repository.Root(), "Web.Tests", "Import", "Files"), $"{start}*").Single();
+
+    public static TableFile Open(string start) => TableFile.Open(new MemoryStream(File.ReadAllBytes(PathOf(start))));
+}
