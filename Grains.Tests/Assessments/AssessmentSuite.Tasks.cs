@@ -145,9 +145,11 @@ public abstract partial class AssessmentSuite
         Assert.Equal(1, (await sheet.Import(_above, book, null, OfficeFiles.Open("21"), write: false)).Result!.Preview.Sheets[0].Records);
         Assert.Empty(await MeasuresAsync(book.Id, _above));
 
-        Assert.Equal(1, (await sheet.Import(_above, book, NewId, OfficeFiles.Open("21"))).Result!.Added);
+        // The suite's clock has long passed the year that the file names.
+        var nextYear = new TableChoices { Cells = [new("Sheet1", 2, 5, $"{Today.Year + 1}年12月")] };
+        Assert.Empty((await sheet.Import(_above, book, NewId, OfficeFiles.Open("21"), nextYear)).Result!.Problems);
         var measure = Assert.Single(await MeasuresAsync(book.Id, _above));
-        Assert.Equal(("每季度研讨一次，形成纪要（附名单）；按时报送", _branch.Id, new DateOnly(2027, 12, 31)), (measure.Title, measure.Lead.Node, measure.Deadline));
+        Assert.Equal(("每季度研讨一次，形成纪要（附名单）；按时报送", _branch.Id, new DateOnly(Today.Year + 1, 12, 31)), (measure.Title, measure.Lead.Node, measure.Deadline));
 
         var other = TableFile.Of("工作领域,重点任务,具体措施,承办支部,责任人,完成时限\n组织,生活,讲党课,乙党支部,王芳,2027年底\n");
         Assert.Equal("post", Assert.Single((await sheet.Import(_above, book, NewId, other)).Result!.Problems).Field);

@@ -95,9 +95,9 @@ public abstract partial class LinkSuite
     [Fact]
     public async Task A_personnel_export_is_read_with_its_states_and_lost_zeros_make_nobody_leave()
     {
-        foreach (var (person, name, nth) in (await StaffAsync(4)).Zip(["祁望川", "闻人夏", "岑溪", "古丽娜·艾山"], [1, 2, 3, 4]))
+        foreach (var (person, name, number) in (await StaffAsync(4)).Zip(["祁望川", "闻人夏", "岑溪", "古丽娜·艾山"], ["001201", "001202", "001203", "001204"]))
         {
-            await hub.Database.Execute($"update member set name = {name}, staff_number = {$"00120{nth}"} where id = {person.Id}");
+            await hub.Database.Execute($"update member set name = {name}, staff_number = {number} where id = {person.Id}");
         }
 
         Assert.Equal(1, (await RunAsync(Text("19"))).Gone);
@@ -110,6 +110,7 @@ public abstract partial class LinkSuite
         Assert.Equal(3, run.Gone);
         Assert.Contains("长病", Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh, StringComparison.Ordinal);
         Assert.DoesNotMatch("岑溪|沈砚", System.Text.RegularExpressions.Regex.Unescape(run.Stored!));
+        Assert.Equal(1, (await RunAsync("工号,离职日期\n001201,\n001202,2020-01-31\n001203,2999-01-31\n001204,/")).Gone);
         Assert.Equal("rounded", (await RunAsync("工号\n1.2E+11\n")).Reading!.Problems[0].Kind);
 
         static string Text(string file) => TableText.Decode(File.ReadAllBytes(OfficeFiles.PathOf(file))).Text;

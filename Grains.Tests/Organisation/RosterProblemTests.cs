@@ -31,7 +31,7 @@ public class RosterProblemTests
         { "date-not-member", Other(category: "入党积极分子") },
         { "number-shape", Other(number: Good[..18]) },
         { "number-check", Other(number: Swap(Good, 16)) },
-        { "number-month", Other(number: RegistrationNumber.Mint(110108, 1900, 7, 4)) },
+        { "number-month", Other(number: RegistrationNumber.Mint(110108, 1921, 6, 4)) },
         { "number-twice", Other(number: Good) + Other(name: "赵六", phone: "", number: Good) },
         { "number-taken", Other(number: RegistrationNumber.Mint(110108, 2016, 7, 1)) },
         { "person-twice", Row() },

@@ -10,7 +10,7 @@ public sealed class OfficeFileTests
 {
     private static readonly string[] Three = ["林望舒 13900010001 1998-07-01", "欧阳知秋 13900010002 2005-10-01", "沈砚 13900010003 2016-03-01"];
 
-    public static TheoryData<string> Rosters => ["01", "02", "03", "04", "05", "06", "07", "08", "10", "13", "14", "15", "30", "31"];
+    public static TheoryData<string> Rosters => ["01", "02", "03", "04", "05", "06", "07", "10", "13", "14", "15", "30", "31"];
 
     [Theory]
     [MemberData(nameof(Rosters))]
@@ -21,6 +21,10 @@ public sealed class OfficeFileTests
         Assert.All(verdict.Plan!.Members, static it => Assert.Equal(("b-q", Category.Full), (it.Node, it.Category)));
         Assert.Empty(verdict.Plan.Nodes);
     }
+
+    [Fact]
+    public void A_month_is_read_as_its_cell_shows_it() =>
+        Assert.Equal(["林望舒 13900010001 1998-10-01", Three[1], Three[2]], Hand.Check(OfficeFiles.Open("08")).People());
 
     [Theory]
     [InlineData("08")]

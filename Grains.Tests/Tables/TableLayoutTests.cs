@@ -26,6 +26,7 @@ public sealed class TableLayoutTests
     [InlineData("附件1\n\n名册\n单位\n日期\n密级\n编号\n第1页\n姓名,手机,入党时间\n林望舒,13900010001,1998.7\n姓名,手机,入党时间\n沈砚,13900010003,2016.3")]
     [InlineData("序号,姓名,手机,入党时间\n1,林望舒,13900010001,1998.7\n小计,1,,\n2,沈砚,13900010003,2016.3\n3,—,/,\n,合 计：2人\n填表说明：\n1.按入党时间排序\n2026年12月1日")]
     [InlineData("姓名,手机,入党时间\n林望舒,13900010001,1998.7\n沈砚,13900010003,2016.3\n共2人\n本表一式两份，报上级一份。\n制表：甲,,审核：乙")]
+    [InlineData("部门,姓名,手机,入党时间\n统计,林望舒,13900010001,1998.7\n项目负责人,沈砚,13900010003,2016.3\n填表人：,乔木")]
     [InlineData("sep=;\n姓名;手机;入党时间\n林望舒; \"13900010001\";Jul-98\n沈砚;'13900010003;二〇一六年三月一日\u001A")]
     [InlineData("姓名，手机，入党时间\r林望舒，手机：139-0001-0001，1998年7月\r沈砚，010-55550001 13900010003，42430")]
     [InlineData("1\t林望舒\t男\t13900010001\n2\t沈砚\t女\t13900010003", false)]
@@ -137,6 +138,10 @@ public sealed class TableLayoutTests
         Assert.Equal("the file has more than 1,000,000 lines; split it into several", problem.En);
         Assert.Equal("the table has more than 256 columns", Assert.Single(Hand.Check($"姓名{new string(',', 256)}末\n沈砚").Problems).En);
     }
+
+    [Fact]
+    public void Somebody_whose_line_says_that_they_have_left_is_pointed_out() =>
+        Assert.Equal(["沈砚：2025年已转出"], Hand.Check("姓名,党籍状态\n林望舒,正常\n沈砚,2025年已转出").Preview.Note("maybe-gone").Items);
 
     [Fact]
     public void Names_and_punctuation_are_stored_as_written()

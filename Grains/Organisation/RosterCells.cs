@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 using Grains.Rules;
 using Grains.Tables;
@@ -45,6 +46,9 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     private const int NameMost = 50;
     private const int DepartmentMost = 100;
 
+    private static readonly SearchValues<string> Gone =
+        SearchValues.Create(["转出", "已故", "去世", "死亡", "停止党籍", "出党", "退党", "除名"], StringComparison.Ordinal);
+
     private readonly List<TableProblem> _problems = reading.Problems;
 
     /// <summary>Null where the line has no organisation, name or standing to go on with.</summary>
@@ -77,6 +81,14 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             reading.Note(
                 "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、转正日期或标题",
                 $"People who are taken for {RosterWords.Of(other)}, by a remark, the day of confirmation or a title: {{n}}", name);
+        }
+
+        if (Array.Find(row.Row.Cells, static it => it.AsSpan().ContainsAny(Gone)) is { } gone)
+        {
+            reading.Note(
+                "maybe-gone", "{n} 人可能已不在本组织，仍会导入；不需要的请跳过那一行",
+                "People who may no longer belong here are imported too, unless their line is left out: {n}",
+                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}");
         }
 
         return new ListedPerson(new RosterPlace(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Grains.Inbox;
 using Grains.Settings;
 using Grains.Tables;
+using Grains.Time;
 
 namespace Grains.Staff;
 
@@ -65,7 +66,7 @@ public sealed partial class DirectoryOptions : IChannelSettings
     {
         if (Url is null)
         {
-            return FileStaff.Read(File, Columns, take);
+            return FileStaff.Read(File, Columns, new HubCalendar().DateOf(now), take);
         }
 
         LdapStaff.Read(this, now, take);

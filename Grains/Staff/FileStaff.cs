@@ -22,18 +22,20 @@ internal static partial class FileStaff
         IsKnownByValues = true,
     };
 
+    private static readonly TableField Left = new("left", "离职日期", "day of leaving", "(实际)?(离职|离司|离岗)(日期|时间)|(leaving|termination)date");
+
     private static readonly TableField Mail = new("mail", "邮箱", "e-mail", "(企业|公司|工作|办公|电子)?(邮箱|邮件)(地址)?|e?mail(address)?");
     private static readonly TableField WeCom = new("weCom", "企业微信", "WeCom id", "(企业微信|企微)(账号|帐号|id|userid)?");
     private static readonly TableField DingTalk = new("dingTalk", "钉钉", "DingTalk id", "钉钉(id|userid)?");
     private static readonly TableField Feishu = new("feishu", "飞书", "Feishu id", "飞书(id|openid)?");
 
     private static readonly TableKind Kind = new(1_000_000, new TableShape(
-        [RosterColumn.StaffNumber], [RosterColumn.Name, RosterColumn.Phone, RosterColumn.Number, State, Mail, WeCom, DingTalk, Feishu]));
+        [RosterColumn.StaffNumber], [RosterColumn.Name, RosterColumn.Phone, RosterColumn.Number, State, Left, Mail, WeCom, DingTalk, Feishu]));
 
     /// <summary>Lets every entry pass by, and answers how the file was read. That holds no cell.</summary>
     /// <param name="columns">As <see cref="DirectoryOptions.Columns"/>.</param>
     /// <exception cref="IncompleteException">The file cannot be read to its end, or has a problem.</exception>
-    public static TablePreview Read(string path, string columns, Action<Employee> take)
+    public static TablePreview Read(string path, string columns, DateOnly today, Action<Employee> take)
     {
         try
         {
@@ -43,7 +45,7 @@ internal static partial class FileStaff
             var states = new HashSet<string>();
             foreach (var row in reading.Records())
             {
-                Read(row, reading, states, take);
+                Read(row, reading, states, today, take);
             }
 
             var preview = reading.Preview().WithoutCells();
@@ -64,9 +66,9 @@ internal static partial class FileStaff
     public static IEnumerable<ColumnChoice?> Choices(string columns) => columns
         .Split([';', '；'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Select(static it => ColumnChoice.Parse(it, Kind));
 
-    private static void Read(TableRecord row, TableReading reading, HashSet<string> states, Action<Employee> take)
+    private static void Read(TableRecord row, TableReading reading, HashSet<string> states, DateOnly today, Action<Employee> take)
     {
-        var (staffNumber, state) = (row.Plain(RosterColumn.StaffNumber), row.Plain(State));
+        var (staffNumber, state) = (row.Plain(RosterColumn.StaffNumber), StateOf(row, today));
         // Whoever has this 工号 would seem to have left.
         if (TableText.IsRounded(staffNumber))
         {
@@ -94,7 +96,7 @@ internal static partial class FileStaff
         {
             reading.Note("state-gone", $"状态为“{word}”的 {{n}} 条按已离开计", $"Entries with the state {word} count as gone: {{n}}");
         }
-        else if (!row.Sheet.Has(State))
+        else if (!row.Sheet.Has(State) && !row.Sheet.Has(Left))
         {
             reading.Note("no-state", "没有状态一列，{n} 条都按在职计", "No column is read as a state, so all entries count as present: {n}");
         }
@@ -104,6 +106,11 @@ internal static partial class FileStaff
             staffNumber, isGone == true, row.Plain(RosterColumn.Name), RosterWords.ToPhones(phone).FirstOrDefault() ?? phone, row.Plain(Mail),
             row.Plain(RosterColumn.Number), [(Way.WeCom, row.Plain(WeCom)), (Way.DingTalk, row.Plain(DingTalk)), (Way.Feishu, row.Plain(Feishu))]));
     }
+
+    // Somebody who was hired again has an old day of leaving beside their state.
+    private static string StateOf(TableRecord row, DateOnly today) => row.Plain(State) is { Length: > 0 } state ? state
+        : TableDate.Read(row.Plain(Left))?.Last < today ? "离职"
+        : IsGone(row.Sheet.Name) == true ? row.Sheet.Name : "";
 
     private static bool? IsGone(string state) => Gone().IsMatch(state) ? true : Present().IsMatch(state) ? false : null;
 

@@ -52,16 +52,22 @@ internal sealed partial class TableHeadings
         var named = choices.Where(static it => it.Heading is not null).ToList();
         var ranks = new Dictionary<string, int?[]>(StringComparer.Ordinal);
         TableHeadings? best = null;
+        // Rows up to here stand below one that has the needed headings itself, and say nothing without it.
+        var below = 0;
         for (var first = 0; first < top.Count && (best?.Shape is null || first <= best.First + RowsMost || best.Known < 2); first++)
         {
-            for (var rows = 1; rows <= RowsMost && first + rows <= top.Count && CanHead(top[first + rows - 1], rows > 1); rows++)
+            var isWhole = false;
+            for (var rows = 1; rows <= RowsMost && first + rows <= top.Count && first >= below && CanHead(top[first + rows - 1], rows > 1); rows++)
             {
                 var found = Read(top, first, rows, kind, named, ranks);
                 // A second row that adds nothing known still belongs to the headings; a title above them does not.
                 var isLonger = found.Score == best?.Score && best.First == first && found.Shape is not null;
                 var isShorter = found.Score == best?.Score && first + rows == best.First + best.Rows && top[first].Merged.IsEmpty;
                 best = found.Known > 0 && (best is null || found.Score > best.Score || isLonger || isShorter) ? found : best;
+                isWhole |= rows == 1 && found.Shape is not null;
             }
+
+            below = isWhole && best!.First == first ? first + best.Rows : below;
         }
 
         var widest = top.Index().MaxBy(static it => Filled(it.Item));

@@ -34,8 +34,8 @@ internal static partial class TableLines
             return LineKind.Total;
         }
 
-        // Further right such words are prose in a record whose first cells continue the line above.
-        if (first <= 1 || !hasKey || filled <= 2)
+        // In a column that is read, beside a name, such words are somebody's department or job.
+        if (!hasKey || first == key || headings.FieldOf(first) is null || (first == 0 && label.Contains(':', StringComparison.Ordinal)))
         {
             if (Note().IsMatch(label))
             {
@@ -67,6 +67,7 @@ internal static partial class TableLines
 
         return Day().IsMatch(label) ? LineKind.Signature
             : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
+            : !IsSerial(row, 0, headings) && !label.EndsWith(')') && headings.FieldOf(column)?.Fits?.Invoke(label) == true ? null
             : column <= 1 && !IsSerial(row, 0, headings) && !Number().IsMatch(label) ? LineKind.Section
             : HasValues(row, headings) && Number().IsMatch(label) ? null
             : LineKind.Unfilled;
@@ -85,7 +86,7 @@ internal static partial class TableLines
     [GeneratedRegex(@"^[(*]?(注|备注|附注|注意|注意事项|说明|填表说明|填写说明|填报说明|[Nn]otes?)([:0-9]|$)|^\(?以下(空白|无正文|无内容)")]
     private static partial Regex Note();
 
-    [GeneratedRegex(@"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)(人|员|单位|日期|时间)?(:|$))"
+    [GeneratedRegex(@"^\p{L}{0,12}(\(?(签字|签名|签章|盖章|公章)\)?(:|$)|(填表|制表|填报|审核|审批|复核|经办|负责|联系|统计|导出|打印)((人|员|单位|日期|时间)(:|$)|:))"
         + @"|^(\p{L}{0,12}(书记|委员|组长)|日期|时间|联系电话|单位)(\(.{1,4}\))?:|^第[0-9]+页")]
     private static partial Regex Signature();
 
