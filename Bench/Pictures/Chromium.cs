@@ -1,3 +1,4 @@
+using System.Collections;
 using Microsoft.Playwright;
 
 namespace Bench.Pictures;
@@ -11,8 +12,8 @@ internal static class Chromium
 
     private const string Shell = "/usr/bin/chromium-headless-shell";
 
-    /// <summary>Milliseconds that a screen may take on a machine that is busy with other things.</summary>
-    private const float ExpectMost = 20_000;
+    /// <summary>Milliseconds after which a step counts as hanging. A slow machine that is busy with other things stays far below.</summary>
+    public const float Patience = 90_000;
 
     private static readonly Lazy<Task<IBrowser>> Drawing = new(static () => LaunchAsync());
 
@@ -29,14 +30,27 @@ internal static class Chromium
         BaseURL = url, ViewportSize = new ViewportSize { Width = 360, Height = 740 }, HasTouch = true, IsMobile = true, DeviceScaleFactor = 2, Locale = "zh-CN",
     };
 
+    private static Dictionary<string, string> Surroundings()
+    {
+        var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+            .ToDictionary(static it => (string)it.Key, static it => (string?)it.Value ?? "");
+        if (BrowserFonts.Configuration is { } fonts)
+        {
+            variables["FONTCONFIG_FILE"] = fonts;
+        }
+
+        return variables;
+    }
+
     private static async Task<IBrowser> LaunchAsync(params string[] more)
     {
         // Its driver reads from this process and ends the browser at the end of what it reads, whichever way that comes.
         var playwright = await Playwright.CreateAsync();
-        Assertions.SetDefaultExpectTimeout(ExpectMost);
+        Assertions.SetDefaultExpectTimeout(Patience);
         return await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
             ExecutablePath = Program,
+            Env = Surroundings(),
             Args =
             [
                 "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",

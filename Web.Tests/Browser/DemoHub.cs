@@ -100,6 +100,7 @@ public class DemoHub : IAsyncLifetime
 
     internal static async Task<Visitor> VisitAsync(string origin, string name, bool phone, bool english, bool worker = false)
     {
+        Assert.True(BrowserFonts.Configuration is not null || !OperatingSystem.IsLinux(), BrowserFonts.Missing);
         var browser = await Chromium.SharedAsync(draws: Visitor.Pictured);
         var context = await browser.NewContextAsync(new BrowserNewContextOptions
         {

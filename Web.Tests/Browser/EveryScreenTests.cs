@@ -207,7 +207,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         foreach (var path in screens)
         {
             await visitor.GoAsync(path);
-            await Expect(visitor.Page.Locator("main h1").First, $"{path} has no heading").ToBeAttachedAsync(new LocatorAssertionsToBeAttachedOptions { Timeout = 30_000 });
+            await Expect(visitor.Page.Locator("main h1").First, $"{path} has no heading").ToBeAttachedAsync();
             await Expect(visitor.Page.Locator("[role=status] .lines")).ToHaveCountAsync(0);
             Assert.Equal(path, new Uri(visitor.Page.Url).AbsolutePath);
             faults.AddRange(await Look.EverywhereAsync(visitor, path, again: again));

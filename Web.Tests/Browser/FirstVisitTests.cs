@@ -42,7 +42,7 @@ public sealed class FirstVisitTests(DemoHub hub)
 
         await phone.Page.GotoAsync("/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
         await Expect(phone.At("now-glance")).ToContainTextAsync(reading);
-        await connected.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await connected.Task.WaitAsync(TimeSpan.FromMilliseconds(Bench.Pictures.Chromium.Patience));
 
         await (await app.Task).ContinueAsync();
         await Expect(phone.At("study-feature")).ToContainTextAsync(reading);

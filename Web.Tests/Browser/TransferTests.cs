@@ -199,7 +199,7 @@ public sealed class TransferTests(DemoHub hub) : IClassFixture<DemoHub>
         // The clock files within seconds, and both receipts come in.
         foreach (var visitor in new[] { member, source, target })
         {
-            await Expect(visitor.At("transfer-state").First).ToHaveAttributeAsync("data-state", "filed", new LocatorAssertionsToHaveAttributeOptions { Timeout = 30_000 });
+            await Expect(visitor.At("transfer-state").First).ToHaveAttributeAsync("data-state", "filed");
         }
 
         await member.At("transfer-filings").WaitForAsync();

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Bench.Pictures;
 using Microsoft.Playwright;
 using Web.Security;
 using Web.Tests.Support;
@@ -37,7 +38,7 @@ internal sealed partial class Visitor : IAsyncDisposable
     public static async Task<Visitor> OpenAsync(string name, IBrowserContext context, bool english)
     {
         var page = await context.NewPageAsync();
-        page.SetDefaultTimeout(30_000);
+        page.SetDefaultTimeout(Chromium.Patience);
         return new Visitor(name, context, page, english);
     }
 
@@ -74,7 +75,7 @@ internal sealed partial class Visitor : IAsyncDisposable
         ? Page.GotoAsync(path)
         : Page.EvaluateAsync(
             """
-            async path => {
+            async ([path, patience]) => {
               // An app that is still starting hears of no other address: until then there is nothing, or grey shapes alone.
               const starting = () => !document.querySelector('main > *') || document.querySelector('main > .page > [role=status]:only-child')
               while (starting()) await new Promise(requestAnimationFrame)
@@ -84,11 +85,11 @@ internal sealed partial class Visitor : IAsyncDisposable
               const was = main.firstElementChild
               history.pushState(history.state, '', path)
               dispatchEvent(new PopStateEvent('popstate', { state: history.state }))
-              for (const until = Date.now() + 30_000; Date.now() < until; await new Promise(requestAnimationFrame))
+              for (const until = Date.now() + patience; Date.now() < until; await new Promise(requestAnimationFrame))
                 if (main.firstElementChild && main.firstElementChild !== was) return
               throw new Error(`${path} did not open`)
             }
-            """, path);
+            """, new object[] { path, (int)Chromium.Patience });
 
     /// <summary>Sends the form that calls a gathering. In the demo it calls so many people that the page asks once more.</summary>
     public async Task SummonAsync()

@@ -17,9 +17,9 @@ async ({ large, fills }) => {
   // Not every machine has the Song font: a title keeps its lines without it.
   const titles = [...root.querySelectorAll('h1, .lead')].filter(seen)
   const heights = titles.map((it) => it.offsetHeight)
-  titles.forEach((it) => it.style.setProperty('font-family', 'var(--sans)'))
+  page.style.setProperty('--song', 'var(--sans)')
   titles.filter((it, at) => it.offsetHeight !== heights[at]).forEach((it) => found.add(`${nameOf(it)} has other lines without Song`))
-  titles.forEach((it) => it.style.removeProperty('font-family'))
+  page.style.removeProperty('--song')
 
   // Contrast, as WCAG has it. What is see-through shows what lies behind it.
   const colours = new Map()
