@@ -6,6 +6,7 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Text;
 using Markdig;
+using Web.Media;
 
 namespace Web.Study.Import;
 
@@ -17,12 +18,20 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     /// <summary>Unclosed tags can make a parser copy elements without end.</summary>
     private const long MaxParserBytes = 200 * 1024 * 1024;
 
+    /// <summary>Where a page keeps the address of a picture until it is scrolled into view.</summary>
+    private static readonly string[] LazySources = ["data-src", "data-original", "data-lazy-src", "data-actualsrc"];
+
     private static readonly MarkdownPipeline Pipeline =
         new MarkdownPipelineBuilder().UsePipeTables().UseFootnotes().UseYamlFrontMatter().UseCjkFriendlyEmphasis()
             .UseEmphasisExtras(Markdig.Extensions.EmphasisExtras.EmphasisExtraOptions.Strikethrough).UseSoftlineBreakAsHardlineBreak().Build();
 
     private readonly List<Group> _embedded = [];
     private int _topHeading = 1;
+    /// <summary>The page's one <c>h1</c>, if it has no other.</summary>
+    private IElement? _titleHeading;
+
+    /// <summary>Finds a picture that was saved with the page by its address.</summary>
+    public Func<string, byte[]?> Attached { get; init; } = static _ => null;
 
     public void ReadHtml(string html) => Read(SetPicturesAside(html));
 
@@ -76,11 +85,37 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     private void Read(string html)
     {
         var document = Parse(html);
-        Content(document, default, 0);
-        if (prose.Title.Length == 0 && PlainText.Clean(document.Title) is { Length: <= StudyRules.TitleCodePoints } title)
+        var article = WeChatArticle.In(document);
+        var title = article?.Title ?? PlainText.Clean(document.Title);
+        var fits = PlainText.CodePoints(title) <= StudyRules.TitleCodePoints;
+        prose.Title = fits ? title : "";
+        _titleHeading = document.GetElementsByTagName("h1") is { Length: 1 } headings ? headings[0] : null;
+        if (article is not null)
         {
-            prose.Title = title;
+            prose.IsTitled = title.Length > 0;
+            prose.Drop(Dropped.PageFrame);
+            prose.Write(fits ? "" : title);
+            prose.EndLine();
         }
+
+        Content(article?.Content ?? (INode)document, default, 0);
+    }
+
+    private LineLook LookOf(IText text)
+    {
+        List<IElement> around = [.. text.GetAncestors().OfType<IElement>()];
+        var align = Nearest(static it =>
+            Css(it, "text-align") ?? (it.LocalName == "center" ? "center" : it is IHtmlTableElement ? "" : it.GetAttribute("align")));
+        // Sites centre their menus too. In a page that has a title of its own, a first line has to be part of that.
+        var isMenu = prose.IsEmpty && prose.Title.Length > 0 && !prose.Title.Contains(text.Data.Trim(), StringComparison.Ordinal);
+        return new LineLook(
+            !isMenu && "center".Equals(align, StringComparison.OrdinalIgnoreCase),
+            _titleHeading is not null && around.Contains(_titleHeading),
+            LineLook.Red(Nearest(static it => Css(it, "color") ?? it.GetAttribute("color"))),
+            Nearest(static it => Css(it, "font-size") ?? (it is IHtmlHeadingElement ? it.LocalName : it.GetAttribute("size"))),
+            around.Find(static it => it is IHtmlHeadingElement || it.LocalName is "p" or "div" or "section" or "center"));
+
+        string? Nearest(Func<IElement, string?> read) => around.Select(read).FirstOrDefault(static value => value is not null);
     }
 
     private IHtmlDocument Parse(string html)
@@ -118,6 +153,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
             switch (node)
             {
                 case IText text:
+                    prose.Look = prose.IsOpening && !string.IsNullOrWhiteSpace(text.Data) ? LookOf(text) : prose.Look;
                     prose.Write(text.Data, style);
                     break;
                 // The others are markers of Word and of the clipboard.
@@ -155,13 +191,8 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
         {
             case ['h', >= '1' and <= '6' and var level]:
                 prose.BeginLine(ProseWriter.HeadingMark(level - '0' - _topHeading + 1));
+                _topHeading = element == _titleHeading && prose.IsEmpty && prose.IsOpening ? 2 : _topHeading;
                 Content(element, style, depth);
-                if (level == '1' && prose.IsEmpty && element.Owner!.GetElementsByTagName("h1").Length == 1)
-                {
-                    prose.OfferTitle();
-                    _topHeading = 2;
-                }
-
                 prose.BeginLine("");
                 break;
             case "ol" or "ul":
@@ -277,15 +308,36 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
 
     private void Picture(IElement image)
     {
-        var source = image.GetAttribute("src") ?? "";
-        if (!source.StartsWith(Embedded, StringComparison.Ordinal) || _embedded.ElementAtOrDefault(ListNumbers.Parse(source[Embedded.Length..]) ?? -1) is not { } base64)
+        var lazy = LazySources.Select(name => image.GetAttribute(name)).FirstOrDefault(static it => !string.IsNullOrEmpty(it));
+        var shown = BytesAt(image.GetAttribute("src"));
+        // Until a lazy picture is loaded, a dot or a drawing keeps its place.
+        var isPlaceholder = lazy is not null && (shown is null || PictureHeader.Read(shown) is not { Width: > 2, Height: > 2 }
+            || image.ClassList.Any(static it => it.EndsWith("placeholder", StringComparison.Ordinal)));
+        if ((isPlaceholder ? BytesAt(lazy) : shown) is { } bytes)
+        {
+            prose.Picture(bytes, image.GetAttribute("alt"));
+        }
+        else
         {
             prose.Drop(Dropped.LinkedPictures);
-            return;
+        }
+    }
+
+    /// <summary>Null where the file does not hold the picture, and empty where it is damaged.</summary>
+    private byte[]? BytesAt(string? source)
+    {
+        if (string.IsNullOrEmpty(source) || !source.StartsWith(Embedded, StringComparison.Ordinal))
+        {
+            return string.IsNullOrEmpty(source) ? null : Attached(source);
+        }
+
+        if (_embedded.ElementAtOrDefault(ListNumbers.Parse(source[Embedded.Length..]) ?? -1) is not { } base64)
+        {
+            return null;
         }
 
         var bytes = new byte[base64.Length];
-        prose.Picture(Convert.TryFromBase64Chars(base64.ValueSpan, bytes, out var length) ? bytes[..length] : null, image.GetAttribute("alt"));
+        return Convert.TryFromBase64Chars(base64.ValueSpan, bytes, out var length) ? bytes[..length] : [];
     }
 
     // Only between quotes may the data run over several lines.

@@ -30,6 +30,10 @@ public enum Dropped
     Links,
     /// <summary>Merged cells are split and nested tables flattened. Their words stay.</summary>
     TableLayout,
+    /// <summary>The issuer's name above an official document. The document's number stays.</summary>
+    Letterhead,
+    /// <summary>What a site shows around an article.</summary>
+    PageFrame,
 }
 
 /// <summary>Ends an import from anywhere inside a document.</summary>

@@ -23,11 +23,22 @@ internal sealed partial class ProseWriter
     private readonly List<(int Line, string Alt, SmallPicture Picture)> _pictures = [];
     private readonly List<(string Alt, SmallPicture Picture)> _picturesInTable = [];
     private readonly SortedDictionary<Dropped, int> _dropped = [];
+    private readonly List<OpeningLine> _opening = [];
     private bool _inline;
     private int _length;
     private int _picturesTried;
 
+    /// <summary>The title that the file has beside its text. One that stands in the text goes before it.</summary>
     public string Title { get; set; } = "";
+
+    /// <summary>Whether <see cref="Title"/> is sure, so that none is looked for in the text.</summary>
+    public bool IsTitled { get; set; }
+
+    /// <summary>How the line is set that is being written.</summary>
+    public LineLook Look { get; set; }
+
+    /// <summary>Whether the title may still come, so that <see cref="Look"/> matters.</summary>
+    public bool IsOpening => !IsTitled && _lines.Count < Opening.MaxLines;
 
     /// <summary>What the next line with words begins with: a mark, an indent or a list's number.</summary>
     public string Prefix { get; set; } = "";
@@ -84,8 +95,11 @@ internal sealed partial class ProseWriter
         if (_inline)
         {
             Write(" ");
+            return;
         }
-        else if (TakeRuns(plain: Prefix.StartsWith('#')) is { Length: > 0 } words)
+
+        NoteOpening(_runs.Select(static run => run.Words.ToString()), Prefix is [] or ['#', ..] ? Look : default);
+        if (TakeRuns(plain: Prefix.StartsWith('#')) is { Length: > 0 } words)
         {
             // With a no-break space, words that begin like a mark stay words.
             _lines.Add(Prefix + LeadingMark().Replace(words, "$1\u00A0"));
@@ -105,17 +119,6 @@ internal sealed partial class ProseWriter
         else
         {
             Prefix = prefix;
-        }
-    }
-
-    /// <summary>Makes the current line the title, if it is the document's first and fits.</summary>
-    public void OfferTitle()
-    {
-        var words = PlainText.Clean(string.Concat(_runs.Select(static run => run.Words)));
-        if (IsEmpty && !_inline && Title.Length == 0 && PlainText.CodePoints(words) <= StudyRules.TitleCodePoints)
-        {
-            Title = words;
-            _runs.Clear();
         }
     }
 
@@ -142,7 +145,13 @@ internal sealed partial class ProseWriter
         {
             var columns = table.Max(static row => row.Count);
             Count(table.Sum(row => columns - row.Count));
-            _lines.AddRange(table.Select(row => $"| {string.Join(" | ", row.Concat(Enumerable.Repeat("", columns - row.Count)))} |"));
+            foreach (var row in table)
+            {
+                // Several issuers, or a number with its signer, are set side by side in a table. A title never is.
+                NoteOpening(row.Select(static cell => cell.Replace("**", "", StringComparison.Ordinal)), default);
+                _lines.Add($"| {string.Join(" | ", row.Concat(Enumerable.Repeat("", columns - row.Count)))} |");
+            }
+
             _lines.Add("");
         }
 
@@ -181,9 +190,37 @@ internal sealed partial class ProseWriter
             _lines[line] = Prose.PictureLine(new ProsePicture(await store(picture), picture.Width, picture.Height), alt);
         }
 
+        TakeTitle();
         var body = PlainText.Clean(string.Join('\n', _lines), lines: true);
         return PlainText.CodePoints(body) > StudyRules.TextCodePoints ? throw new ImportRefusedException(Rulebook.StudyImportLength)
             : new ImportedText(Title, body, [.. _dropped.Select(static it => new DroppedCount(it.Key, it.Value))]);
+    }
+
+    private void NoteOpening(IEnumerable<string> parts, LineLook look)
+    {
+        if (IsOpening && PlainText.Clean(string.Concat(parts)) is { Length: > 0 } words)
+        {
+            _opening.Add(new OpeningLine(_lines.Count, words, look));
+        }
+    }
+
+    private void TakeTitle()
+    {
+        if (Opening.Find(_opening) is not { } opening)
+        {
+            return;
+        }
+
+        Title = opening.Title;
+        if (opening.Letterhead.Length > 0)
+        {
+            Drop(Dropped.Letterhead);
+        }
+
+        foreach (var index in opening.Letterhead.Concat(opening.TitleLines).Select(static it => it.Index).OrderDescending())
+        {
+            _lines.RemoveAt(index);
+        }
     }
 
     private void Place(string alt, SmallPicture picture)

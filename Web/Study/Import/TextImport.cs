@@ -1,11 +1,10 @@
 using System.Xml;
 using Grains.Rules;
-using Grains.Tables;
 using Web.Media;
 
 namespace Web.Study.Import;
 
-/// <summary>Converts a DOCX, Markdown or HTML file, or a single picture, to an item's text.</summary>
+/// <summary>Converts a DOCX, Markdown, HTML or MHTML file, or a single picture, to an item's text.</summary>
 internal static class TextImport
 {
     public const int MaxFileBytes = 20 * 1024 * 1024;
@@ -25,9 +24,13 @@ internal static class TextImport
             {
                 prose.Picture(file, null);
             }
+            else if (SavedPage.Is(file))
+            {
+                SavedPage.Read(file, prose, cancellation);
+            }
             else
             {
-                ReadText(TableText.Decode(file).Text, Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
+                ReadText(PageText.Decode(file), Path.GetExtension(name)?.ToLowerInvariant(), new HtmlReader(prose, cancellation));
             }
         }
         catch (Exception fault) when (fault is InvalidDataException or IOException or XmlException or FormatException or ArgumentException or NotSupportedException)

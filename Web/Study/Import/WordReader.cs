@@ -75,6 +75,10 @@ internal sealed class WordReader
             _cancellation.ThrowIfCancellationRequested();
             switch (element.Name.LocalName)
             {
+                // Web systems export a DOCX that only wraps a saved page.
+                case "altChunk" when PageOf(element) is { } page:
+                    SavedPage.Read(page, _prose, _cancellation);
+                    break;
                 case var _ when DroppedAs(element) is { } dropped:
                     _prose.Drop(dropped);
                     break;
@@ -115,6 +119,10 @@ internal sealed class WordReader
             }
         }
     }
+
+    private byte[]? PageOf(XElement chunk) =>
+        _relations.GetValueOrDefault(chunk.Attr("id") ?? "") is { IsExternal: false } part
+        && _package.Bytes(part.Target, TextImport.MaxFileBytes) is { } bytes && SavedPage.Is(bytes) ? bytes : null;
 
     private void Run(XElement run, RunStyle style)
     {
@@ -169,14 +177,18 @@ internal sealed class WordReader
             : item is { } listed ? ProseWriter.ListMark(listed.Level, listed.Number)
             : name.EndsWith("quote", StringComparison.Ordinal) ? "> " : ""));
         _noteMark = null;
+        // Official documents seldom use the title style: their title is centred.
+        _prose.Look = item is not null || !_prose.IsOpening ? default
+            : new LineLook(Inherited(static it => it.Val("jc")) == "center", name == "title", LineLook.Red(Letters("color")),
+                Letters("sz"), paragraph);
         Content(paragraph, default);
-        // Official documents seldom use the title style: their title is the centred first line.
-        if (item is null && (name == "title" || Inherited(static it => it.Val("jc")) == "center"))
-        {
-            _prose.OfferTitle();
-        }
-
         _prose.EndLine();
+
+        string? Letters(string property) =>
+            paragraph.Descendants()
+                .FirstOrDefault(static it => it.Name.LocalName == "r" && !string.IsNullOrWhiteSpace(it.Child("t")?.Value))
+                .Child("rPr").Val(property)
+            ?? chain.Select(it => it.Child("rPr").Val(property)).FirstOrDefault(static value => value is not null);
 
         string? Inherited(Func<XElement?, string?> read) => properties.Select(read).FirstOrDefault(static value => value is not null);
     }

@@ -143,7 +143,7 @@ const words: typeof zh = {
   import: {
     file: 'Import file',
     picture: 'Add picture',
-    hint: 'Word, Markdown or HTML, up to 20 MB. You can also paste.',
+    hint: 'Word, Markdown or a saved web page, up to 20 MB. You can also paste.',
     dropped: 'Imported without the following',
     kinds: {
       deletedText: 'Deleted text ({n})',
@@ -159,6 +159,8 @@ const words: typeof zh = {
       unreadablePictures: 'Unreadable or oversized pictures ({n}). Save them as JPEG, then add them.',
       links: 'Links without https ({n}). Their words are kept.',
       tableLayout: 'Merged cells and nested tables ({n}). Their words are kept.',
+      letterhead: 'The letterhead. The document number is kept',
+      pageFrame: 'What the page shows around the article',
     },
   },
   platforms: {

@@ -136,7 +136,7 @@ export default {
   import: {
     file: '导入文件',
     picture: '插入图片',
-    hint: 'Word、Markdown 或 HTML，不超过 20 MB。也可以直接粘贴。',
+    hint: 'Word、Markdown 或保存的网页，不超过 20 MB。也可以直接粘贴。',
     dropped: '已导入，下面这些没有保留',
     kinds: {
       deletedText: '已删除的文字 {n} 处',
@@ -152,6 +152,8 @@ export default {
       unreadablePictures: '读不了或太大的图片 {n} 张，请另存为 JPEG 后再插入',
       links: '不是 https 的链接 {n} 个，文字还在',
       tableLayout: '合并的单元格和嵌套的表格 {n} 处，文字还在',
+      letterhead: '红头（发文机关标志），发文字号还在',
+      pageFrame: '网页上文章以外的部分',
     },
   },
   platforms: {

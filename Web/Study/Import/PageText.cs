@@ -1,0 +1,44 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Text.Unicode;
+using Grains.Tables;
+
+namespace Web.Study.Import;
+
+/// <summary>
+/// Decodes a text or a page. What its bytes show goes before what it declares, because pages are saved anew with old labels.
+/// </summary>
+internal static partial class PageText
+{
+    private const int HeadBytes = 4_096;
+
+    /// <param name="declared">The charset that the page's wrapping names.</param>
+    /// <exception cref="FormatException">It is no text.</exception>
+    public static string Decode(byte[] bytes, string? declared = null)
+    {
+        if (bytes is [0xFE, 0xFF, ..])
+        {
+            return Encoding.BigEndianUnicode.GetString(bytes.AsSpan(2));
+        }
+
+        if (bytes is [0xFF, 0xFE, ..] || Utf8.IsValid(bytes))
+        {
+            return TableText.Decode(bytes).Text;
+        }
+
+        var own = Meta().Match(Encoding.Latin1.GetString(bytes.AsSpan(0, Math.Min(bytes.Length, HeadBytes)))).Groups[1].Value;
+        return (Named(declared) ?? Named(own))?.GetString(bytes) ?? TableText.Decode(bytes).Text;
+    }
+
+    // Pages that say GB2312 hold characters of its successors, and those that say ISO-8859-1 those of Windows.
+    private static Encoding? Named(string? charset) => charset?.ToLowerInvariant() switch
+    {
+        null or "" => null,
+        "gb2312" or "gbk" or "x-gbk" => CodePagesEncodingProvider.Instance.GetEncoding("gb18030"),
+        "iso-8859-1" or "latin1" => CodePagesEncodingProvider.Instance.GetEncoding("windows-1252"),
+        var name => CodePagesEncodingProvider.Instance.GetEncoding(name),
+    };
+
+    [GeneratedRegex("""<meta[^>]{0,200}charset\s*=\s*["']?([\w-]{1,30})""", RegexOptions.IgnoreCase)]
+    private static partial Regex Meta();
+}
