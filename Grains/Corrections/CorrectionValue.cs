@@ -14,7 +14,7 @@ public static class CorrectionValue
     /// <param name="today">The day in the hub's calendar.</param>
     public static string? Parse(CorrectionField field, string value, DateOnly today)
     {
-        var text = TableText.Tidy(value);
+        var text = TableText.Tidy(field == CorrectionField.Phone ? Text.PlainText.Clean(value) : value);
         if (text.Length is 0 or > 200 || TableText.HasHidden(text))
         {
             return null;
@@ -23,7 +23,7 @@ public static class CorrectionValue
         return field switch
         {
             CorrectionField.Name => RosterWords.ToName(text) is { } name && name.EnumerateRunes().Count() <= NameMost ? name : null,
-            CorrectionField.Phone => RosterWords.ToPhone(text),
+            CorrectionField.Phone => RosterWords.ToTypedPhone(text),
             CorrectionField.StaffNumber => RosterWords.ToStaffNumber(text),
             CorrectionField.Joined => RosterWords.ToDate(text) is { } day && day <= today && day >= RosterWords.Earliest
                 ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : null,

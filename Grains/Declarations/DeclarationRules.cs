@@ -21,14 +21,13 @@ public static class DeclarationRules
         DateOnly? joined = DateOnly.TryParseExact(asked.Joined, "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month) ? month : null;
         var said = new Declaration(
             id, by?.Member, PlainText.Clean(by?.Name ?? asked.Name), by?.Category ?? asked.Category, joined,
-            asked.Region is { Length: > 0 } region ? region : null, PlainText.Clean(asked.Place), PlainText.Clean(asked.Employer), string.IsNullOrWhiteSpace(asked.Phone) ? null : asked.Phone.Trim(),
-            PlainText.Clean(asked.Note, lines: true));
+            asked.Region is { Length: > 0 } region ? region : null, PlainText.Clean(asked.Place), PlainText.Clean(asked.Employer),
+            PhoneOf(asked.Phone), PlainText.Clean(asked.Note, lines: true));
         var refusal = joined is null && asked.Joined is { Length: > 0 } ? Rulebook.Invalid
             : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit) ? Rulebook.DeclareName
             : PlainText.CodePoints(said.Place) is 0 or > PlaceCodePoints ? Rulebook.DeclarePlace
             : PlainText.CodePoints(said.Employer) > TextCodePoints || PlainText.CodePoints(said.Note) > TextCodePoints ? Rulebook.DeclareText
-            : said.Phone is { } phone && (phone.Length > PhoneMost || !phone.All(static c => char.IsAsciiDigit(c) || c is '+' or '-' or ' '))
-                ? Rulebook.DeclarePhone
+            : said.Phone is { } phone && !IsPlainPhone(phone) ? Rulebook.DeclarePhone
             : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
             : by is null && Rights.IsPartyMember(said.Category) && joined is null ? Rulebook.DeclareJoined
             : joined < First || joined > today ? Rulebook.DeclareJoined
@@ -36,6 +35,15 @@ public static class DeclarationRules
             : null;
         return (refusal, said);
     }
+
+    /// <summary>As it was typed. A number that was pasted or typed in full width is put in plain digits.</summary>
+    private static string? PhoneOf(string? typed) =>
+        PlainText.Clean(typed) is not { Length: > 0 } phone ? null
+        : IsPlainPhone(phone) ? phone
+        : Organisation.RosterWords.ToTypedPhone(phone) ?? phone;
+
+    private static bool IsPlainPhone(string phone) =>
+        phone.Length <= PhoneMost && phone.All(static c => char.IsAsciiDigit(c) || c is '+' or '-' or ' ');
 
     /// <summary>Null: a member in this standing may declare; whose formal relation is on record asks for a transfer.</summary>
     public static Refusal? AskMember(Category category, Relation relation) =>

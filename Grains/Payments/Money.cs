@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using Grains.Text;
 
 namespace Grains.Payments;
 
@@ -23,8 +24,8 @@ public static partial class Money
     /// <summary>Such as 50.00.</summary>
     public static string Text(long fen) => Yuan(fen).ToString("0.00", CultureInfo.InvariantCulture);
 
-    /// <summary>Reads 5000, 5,000元 or ¥5000.50. Null for anything negative or finer than a fen.</summary>
-    public static long? Parse(string? yuan) => Amount().Match(yuan ?? "") is { Success: true } match
+    /// <summary>Reads 5000, 5,000元 or ¥5000.50, also in full width. Null for anything negative or finer than a fen.</summary>
+    public static long? Parse(string? yuan) => Amount().Match(PlainText.HalfWidth(PlainText.Clean(yuan))) is { Success: true } match
         ? long.Parse(match.Groups[1].Value + match.Groups[2].Value.PadRight(2, '0'), NumberStyles.AllowThousands, CultureInfo.InvariantCulture)
         : null;
 
@@ -52,6 +53,8 @@ public static partial class Money
         return $"{Whole(number / unit)}{name}{(rest == 0 ? "" : rest < unit / 10 ? $"零{Whole(rest)}" : Whole(rest))}";
     }
 
-    [GeneratedRegex(@"^[¥￥]? ?([0-9]{1,12}|[0-9]{1,3}(?:,[0-9]{3}){1,3})(?:\.([0-9]{1,2})0*)? ?元?$")]
+    [GeneratedRegex(
+        @"^(?:[¥￥]|RMB|CNY|人民币)?\s*([0-9]{1,12}|[1-9][0-9]{0,2}(?:,[0-9]{3}){1,3})(?:[.。]([0-9]{1,2})0*)?\s*(?:元整?)?$",
+        RegexOptions.IgnoreCase)]
     private static partial Regex Amount();
 }

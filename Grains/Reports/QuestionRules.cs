@@ -32,7 +32,9 @@ public static partial class QuestionRules
     {
         var text when kind == QuestionKind.YesNo => text is "yes" or "no" ? text : null,
         var text when kind == QuestionKind.Number =>
-            decimal.TryParse(PlainText.HalfWidth(text), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) ? number.ToString(CultureInfo.InvariantCulture) : null,
+            decimal.TryParse(PlainText.HalfWidth(text), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
+                ? number.ToString(CultureInfo.InvariantCulture)
+                : Payments.Money.Parse(text) is { } fen ? Payments.Money.Yuan(fen).ToString("0.##", CultureInfo.InvariantCulture) : null,
         var text => PlainText.CodePoints(text) is > 0 and <= TextMost ? text : null,
     };
 

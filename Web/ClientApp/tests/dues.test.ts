@@ -32,6 +32,22 @@ describe('money', () => {
     expect(rateText(parseAmount('7.05', 6)!)).toBe('7.0500')
   })
 
+  it('is read with a sign, a unit, in full width and as it is pasted, or not at all', () => {
+    for (const text of [
+      '¥5000',
+      '￥5,000.00',
+      '5000 元',
+      '￥ ５，０００元',
+      '\u202d5000\u202c',
+      '5000。00',
+      'RMB 5000',
+    ])
+      expect(parseAmount(text), text).toBe(500000)
+    expect(parseAmount('12,345.50')).toBe(1234550)
+    for (const text of ['12.345,50', '0,500', '5 000', '¥', '$5000', '5万'])
+      expect(parseAmount(text), text).toBeUndefined()
+  })
+
   it('keeps the last fen of a year in which the whole Party pays the most', () => {
     expect(yuan(87_793_000 * 12 * 100_000 + 1)).toBe('1,053,516,000,000.01')
     expect(parseAmount('52,675,800,000.01')).toBe(5_267_580_000_001)

@@ -1,13 +1,21 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { vFault } from '@/shared/components/faults'
+import { useI18n } from '@/shared/i18n'
 import { parseAmount, yuan } from './money'
 
 /** Typed in yuan, held in fen. */
-const props = defineProps<{ label: string; optional?: boolean; places?: number }>()
+const props = defineProps<{ label: string; optional?: boolean; places?: number; within?: [number, number] }>()
 const fen = defineModel<number>()
 const text = ref(fen.value === undefined ? '' : yuan(fen.value))
 watch(text, (it) => (fen.value = parseAmount(it, props.places)))
+const { t } = useI18n()
+const fault = computed(() => {
+  const amount = parseAmount(text.value, props.places)
+  if (amount === undefined) return text.value && t('dues.notAmount')
+  const [least, most] = props.within ?? [amount, amount]
+  return (amount < least || amount > most) && t('dues.notWithin', { least: yuan(least), most: yuan(most) })
+})
 </script>
 
 <template>
@@ -15,7 +23,7 @@ watch(text, (it) => (fen.value = parseAmount(it, props.places)))
     <span>{{ label }}</span>
     <input
       v-model="text"
-      v-fault="text && parseAmount(text, places) === undefined && $t('dues.notAmount')"
+      v-fault="fault"
       class="input"
       inputmode="decimal"
       autocomplete="off"

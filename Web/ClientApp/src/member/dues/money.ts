@@ -12,10 +12,17 @@ export function yuan(fen: number): string {
 export const figure = (fen: number, rough?: boolean) =>
   rough ? `≈ ${yuan(fen).replace(/\.00$/, '')}` : yuan(fen)
 
-/** Reads 5,000.50 as 500050. Undefined for anything negative or with more decimals than `places`. */
+/** A sign before, a unit after, and commas only between thousands: 1,5 and 12.345,50 are no amounts. */
+const AMOUNT = /^(?:¥|RMB|CNY|人民币)?\s*(\d{1,11}|[1-9]\d{0,2}(?:,\d{3}){1,3})(?:[.。](\d*))?\s*(?:元整?)?$/i
+
+/** Reads ￥5,000.50 as 500050. Undefined for anything negative or with more decimals than `places`. */
 export function parseAmount(text: string, places = 2): number | undefined {
-  const [, whole, part = ''] =
-    /^(\d{1,11}|\d{1,3}(?:,\d{3}){1,3})(?:\.(\d*))?元?$/.exec(text.normalize('NFKC').trim()) ?? []
+  // What is copied from a phone or a statement may bring invisible direction marks along.
+  const plain = text
+    .normalize('NFKC')
+    .replace(/\p{Cf}/gu, '')
+    .trim()
+  const [, whole, part = ''] = AMOUNT.exec(plain) ?? []
   return whole && part.length <= places
     ? Number(whole.replace(/,/g, '') + part.padEnd(places, '0'))
     : undefined

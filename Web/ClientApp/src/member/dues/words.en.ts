@@ -25,6 +25,7 @@ export default {
   centreNote: 'From ¥1,000 it all goes to the centre. Add a short note about the giver',
   difference: 'Difference for {month}',
   notAmount: 'Enter a number that is not negative, and check the decimals',
+  notWithin: 'Enter an amount from {least} to {most}',
   refunding: '{amount} is being refunded to {channel}',
   refunded: '{amount} was refunded to {channel}',
   why: 'Why {amount}?',

@@ -25,6 +25,7 @@ export default {
   centreNote: '1,000 元及以上全部上缴中央，请简要介绍交款人',
   difference: '{month}差额',
   notAmount: '请填写不小于 0 的数字，并检查小数位数',
+  notWithin: '请填写 {least} 到 {most} 之间的金额',
   refunding: '{amount}正在退回{channel}',
   refunded: '{amount}已退回{channel}',
   why: '为什么是 {amount}',

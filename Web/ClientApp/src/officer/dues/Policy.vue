@@ -12,9 +12,11 @@ import TextField from '@/member/dues/TextField.vue'
 import { useFigures } from '@/member/dues/useFigures'
 import AccountFields from './AccountFields.vue'
 
-const NUMBERS = [
+const AMOUNTS = [
   ['farmerFen', 20, 100],
   ['leastFen', 1, 100],
+] as const
+const NUMBERS = [
   ['remitPercent', 0, 100],
   ['reportMonth', 1, 12],
   ['baseYears', 1, 30],
@@ -100,6 +102,13 @@ async function save(requestId: string) {
     >
       <TextField v-model="policy.source" :label="t('funds.policy.source')" />
       <MonthField v-model="policy.since" :label="t('dues.since')" :from="1" :to="13" />
+      <MoneyField
+        v-for="[key, min, max] in AMOUNTS"
+        :key="key"
+        v-model="policy[key]"
+        :label="t(`funds.policy.${key}`)"
+        :within="[min, max]"
+      />
       <label v-for="[key, min, max] in NUMBERS" :key="key" class="field">
         <span>{{ t(`funds.policy.${key}`) }}</span>
         <input v-model.number="policy[key]" class="input" type="number" :min="min" :max="max" required />

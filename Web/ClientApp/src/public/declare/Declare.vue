@@ -152,14 +152,7 @@ onMounted(async () => {
         </div>
         <div class="field">
           <label for="declare-phone">{{ t('declare.phone') }}</label>
-          <input
-            id="declare-phone"
-            v-model="phone"
-            class="input"
-            type="tel"
-            maxlength="20"
-            autocomplete="tel"
-          />
+          <input id="declare-phone" v-model="phone" class="input" type="tel" autocomplete="tel" />
         </div>
         <div class="field">
           <label for="declare-note">{{ t('declare.note') }}</label>
