@@ -22,7 +22,8 @@ public sealed partial class RecordsTests(HubServer hub)
         var file = (await officer.GetAsync($"/api/nodes/{Tenant.Branch}/ledger.xlsx?year=2024")).Expect(HttpStatusCode.OK);
         using var book = TableFile.Open(new MemoryStream(file.Bytes));
         Assert.Equal(["台账", "组织生活", "任务", "党课", "党费", "发展党员", "关系转接", "审核", "成果", "成果数"], book.Tables.Select(static it => it.Sheet));
-        Assert.Equal(["2024-05-04", "'=1+1", Tenant.Member.Name], book.Tables.Single(static it => it.Sheet == "成果").Rows.ElementAt(1).Cells.Take(3));
+        Assert.Equal(["2024-05-04", "=1+1", Tenant.Member.Name],
+            book.Tables.Single(static it => it.Sheet == "成果").Rows.ElementAt(1).Cells.Take(3));
         Assert.Contains("ledger.export", (await member.GetAsync("/api/me/looks")).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);
     }
 

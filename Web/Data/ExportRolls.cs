@@ -52,7 +52,8 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
                 RollForm.EnterprisesCsv => "enterprises",
                 _ => "people",
             });
-            return Results.Stream(spool, file.ContentType, $"{file.Name}-{id}.{file.Ending}");
+            var holds = form switch { RollForm.NodesCsv => "组织名单", RollForm.EnterprisesCsv => "企业名单", _ => "党员名册" };
+            return new Download(Results.Stream(spool, file.ContentType), $"{file.Name}-{id}.{file.Ending}", node.Name, holds);
         }
         catch
         {

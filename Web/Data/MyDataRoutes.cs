@@ -30,7 +30,7 @@ public sealed class MyDataRoutes : IRoutes
             await file.WriteAsync(spool, member, cancellation);
             spool.Position = 0;
             context.Response.Headers.CacheControl = "private, no-store";
-            return Results.Stream(spool, "application/zip", "my-data.zip");
+            return new Exports.Download(Results.Stream(spool, "application/zip"), "my-data.zip", "我的数据");
         }
         catch
         {

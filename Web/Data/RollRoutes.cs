@@ -26,10 +26,10 @@ public sealed class RollRoutes : IRoutes
         api.MapGet("/rolls", Mine);
     }
 
-    private static IResult Template(HttpContext context)
+    private static Download Template(HttpContext context)
     {
         context.Response.Headers.CacheControl = "private, no-store";
-        return Results.Stream(ExportRolls.Template(), ExportFile.Xlsx("template").ContentType, "template.xlsx");
+        return new Download(Results.Stream(ExportRolls.Template(), ExportFile.Xlsx("template").ContentType), "template.xlsx", "党员名册模板");
     }
 
     /// <summary>The organisations whose rolls the officer keeps: where an import may write and what may be exported.</summary>

@@ -42,7 +42,7 @@ public sealed class BaseFileRoutes : IRoutes
             }
         }
 
-        return Results.File(file.ToArray(), File.ContentType, $"{File.Name}.{File.Ending}");
+        return new Download(Results.File(file.ToArray(), File.ContentType), $"{File.Name}.{File.Ending}", "党费基数模板");
     }
 
     private static async Task<Answer<BaseImport>> Import(string id, bool? write, Acting by, BaseService bases, HttpContext context)

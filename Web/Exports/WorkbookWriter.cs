@@ -6,20 +6,26 @@ using DocumentFormat.OpenXml.Spreadsheet;
 namespace Web.Exports;
 
 /// <summary>
-/// Writes sheets row by row, one after the other, so that a roster of any length costs one row of memory. Text goes in as
+/// Writes sheets row by row, one after the other, so that a roster of any length costs little memory. Text goes in as
 /// inline strings, which no spreadsheet program ever takes for a formula. The stream must be seekable: a package is a ZIP archive.
 /// </summary>
 public sealed class WorkbookWriter : IDisposable
 {
+    private const int MeasuredRows = 500;
+    /// <summary>In digits. A Chinese character is as wide as two.</summary>
+    private const int NarrowestColumn = 8, EmptyColumn = 22, WidestColumn = 60;
+
     private readonly SpreadsheetDocument _document;
     private readonly WorkbookPart _book;
     private readonly List<(string Name, string Id)> _sheets = [];
     private OpenXmlWriter? _sheet;
+    private List<object[]>? _first;
 
     public WorkbookWriter(Stream stream, string sheetName)
     {
         _document = SpreadsheetDocument.Create(stream, SpreadsheetDocumentType.Workbook);
         _book = _document.AddWorkbookPart();
+        CellStyles.Sheet().Save(_book.AddNewPart<WorkbookStylesPart>());
         Sheet(sheetName);
     }
 
@@ -31,21 +37,23 @@ public sealed class WorkbookWriter : IDisposable
         _sheets.Add((name, _book.GetIdOfPart(part)));
         _sheet = OpenXmlWriter.Create(part);
         _sheet.WriteStartElement(new Worksheet());
-        _sheet.WriteStartElement(new SheetData());
+        _first = [];
     }
 
     /// <summary>Writes one row of <see cref="string"/>, <see cref="int"/>, <see cref="long"/> and <see cref="decimal"/> cells.</summary>
     public void Row(IEnumerable<object> cells)
     {
-        _sheet!.WriteStartElement(new Row());
-        foreach (var cell in cells)
+        if (_first is null)
         {
-            _sheet.WriteElement(cell is int or long or decimal
-                ? new Cell { DataType = CellValues.Number, CellValue = new CellValue(Convert.ToString(cell, CultureInfo.InvariantCulture)!) }
-                : new Cell { DataType = CellValues.InlineString, InlineString = new InlineString(TextOf((string)cell)) });
+            Write(cells);
+            return;
         }
 
-        _sheet.WriteEndElement();
+        _first.Add([.. cells]);
+        if (_first.Count == MeasuredRows)
+        {
+            Begin();
+        }
     }
 
     public void Dispose()
@@ -68,13 +76,67 @@ public sealed class WorkbookWriter : IDisposable
         _document.Dispose();
     }
 
+    /// <summary>The widths come before the rows, so the first rows wait until they have been measured.</summary>
+    private void Begin()
+    {
+        if (_first is not { } rows)
+        {
+            return;
+        }
+
+        _first = null;
+        if (rows.Exists(static row => row.Length > 0))
+        {
+            _sheet!.WriteElement(
+                new Columns(Enumerable.Range(0, rows.Max(static row => row.Length)).Select(column => ColumnOf(rows, column))));
+        }
+
+        _sheet!.WriteStartElement(new SheetData());
+        rows.ForEach(Write);
+    }
+
+    private void Write(IEnumerable<object> cells)
+    {
+        _sheet!.WriteStartElement(new Row());
+        foreach (var value in cells)
+        {
+            var cell = value is string text
+                ? new Cell { DataType = CellValues.InlineString, InlineString = new InlineString { Text = TextOf(text) } }
+                : new Cell { DataType = CellValues.Number, CellValue = new CellValue(Shown(value)) };
+            cell.StyleIndex = (uint)CellStyles.Of(value);
+            _sheet.WriteElement(cell);
+        }
+
+        _sheet.WriteEndElement();
+    }
+
     private void End()
     {
+        Begin();
         _sheet?.WriteEndElement();
         _sheet?.WriteEndElement();
         _sheet?.Dispose();
         _sheet = null;
     }
 
-    private static Text TextOf(string text) => new(CellText.ForXml(CellText.Harmless(text))) { Space = SpaceProcessingModeValues.Preserve };
+    // A title or a note that has its row to itself runs on over the empty cells beside it.
+    private static Column ColumnOf(List<object[]> rows, int column)
+    {
+        var isTable = rows.Exists(static row => row.Length > 1);
+        var cells = rows.Where(row => row.Length > column && (row.Length > 1 || !isTable)).Select(row => row[column]).ToList();
+        var widest = cells.Max(static cell => Shown(cell).Sum(static letter => char.IsAscii(letter) ? 1 : 2));
+        return new Column
+        {
+            Min = (uint)column + 1,
+            Max = (uint)column + 1,
+            // Where there are only headings, people will type more than those.
+            Width = Math.Clamp(widest + 2, cells.Count(static cell => cell is not "") > 1 ? NarrowestColumn : EmptyColumn, WidestColumn),
+            CustomWidth = true,
+            Style = (uint)(cells.TrueForAll(static cell => cell is string) ? CellStyle.Text : CellStyle.General),
+        };
+    }
+
+    private static string Shown(object cell) => Convert.ToString(cell, CultureInfo.InvariantCulture)!;
+
+    private static Text TextOf(string text) => new(CellText.ForXml(text)) { Space = SpaceProcessingModeValues.Preserve };
 }

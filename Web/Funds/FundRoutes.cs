@@ -33,7 +33,8 @@ public sealed class FundRoutes : IRoutes
         api.MapPost("/books/{id}/statements", async (string id, Acting by, Statements statements) => Answers.Done(await statements.Fetch(by, id)));
         api.MapPost("/books/{id}/close", async (string id, CloseBooksMonth asked, Acting by, Closing closing) => Answers.Done(await closing.Close(by, id, asked)));
         api.MapGet("/books/{id}/closed", async (string id, DateOnly? month, Acting by, Closing closing) => await closing.File(by, id, month ?? default) is { } bytes
-            ? Results.File(bytes, JsonLines, $"books-{month:yyyy-MM}.jsonl") : Answers.Refused(Rulebook.NotFound)).Produces<Stream>(contentType: JsonLines);
+            ? (IResult)new Download(Results.File(bytes, JsonLines), $"books-{month:yyyy-MM}.jsonl", "党费账", $"{month:yyyy-MM}")
+            : Answers.Refused(Rulebook.NotFound)).Produces<Stream>(contentType: JsonLines);
     }
 
     private static async Task<Answer<MadeEntryView>> Make(string id, MakeFundEntry asked, Acting by, FundService funds)
@@ -54,7 +55,9 @@ public sealed class FundRoutes : IRoutes
         response.RegisterForDisposeAsync(file);
         await FundWorkbook.Write(file, report!, await funds.VouchersOfYear(by, id, report!.Year));
         file.Position = 0;
-        return Results.File(file, Workbook.ContentType, $"{Workbook.Name}-{report.Year}.{Workbook.Ending}");
+        return new Download(
+            Results.File(file, Workbook.ContentType), $"{Workbook.Name}-{report.Year}.{Workbook.Ending}",
+            report.Reports[0].Name, $"{report.Year}年党费收支报告");
     }
 }
 

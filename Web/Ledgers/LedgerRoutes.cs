@@ -32,7 +32,9 @@ public sealed class LedgerRoutes : IRoutes
         }
 
         context.Response.Headers.CacheControl = "private, no-store";
-        return TypedResults.File(new LedgerWorkbook(ledger, calendar).Write(), Workbook.ContentType, $"{Workbook.Name}-{ledger.Year}-{id}.{Workbook.Ending}");
+        return new Download(
+            TypedResults.File(new LedgerWorkbook(ledger, calendar).Write(), Workbook.ContentType),
+            $"{Workbook.Name}-{ledger.Year}-{id}.{Workbook.Ending}", ledger.Name, $"{ledger.Year}年台账");
     }
 }
 

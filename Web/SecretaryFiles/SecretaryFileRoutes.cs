@@ -42,6 +42,8 @@ public sealed class SecretaryFileRoutes : IRoutes
         var refusal = file is not { IsSecretary: true } ? Rulebook.NotFound
             : file.Debrief is null ? Rulebook.DebriefEarly
             : file.IsOwn ? await service.Fetched(file) : await looks.NoteAsync(by.Actor.Member, SecretaryFileActions.Export, id, $"{file.Year}");
-        return refusal is not null ? Answers.Refused(refusal) : Results.File(DebriefDocument.Write(file!, calendar), DebriefDocument.ContentType, $"debrief-{file!.Year}.docx");
+        return refusal is not null ? Answers.Refused(refusal) : new Exports.Download(
+            Results.File(DebriefDocument.Write(file!, calendar), DebriefDocument.ContentType),
+            $"debrief-{file!.Year}.docx", file.Name, $"{file.Year}年述职报告");
     }
 }

@@ -70,7 +70,7 @@ public sealed class StatisticsTable(
         }
 
         context.Response.Headers.CacheControl = "private, no-store";
-        return Results.File(stream.ToArray(), file.ContentType, $"{file.Name}-{id}.{file.Ending}");
+        return new Download(Results.File(stream.ToArray(), file.ContentType), $"{file.Name}-{id}.{file.Ending}", place.Node.Name, Sheet);
     }
 
     private IEnumerable<object[]> Rows(NodeFigures view, NodeCoverage? coverage)

@@ -36,7 +36,7 @@ public sealed class TaskRoutes : IRoutes
         await tasks.Read(by, id, cancellation) is not { } view ? Rulebook.NotFound
         : await looks.NoteAsync(by.Actor.Member, TaskActions.Look, view.Book.Node, id) is { } refusal ? refusal : view;
 
-    private static IResult Template(TaskSheet sheet)
+    private static Download Template(TaskSheet sheet)
     {
         using var file = new MemoryStream();
         using (var workbook = new WorkbookWriter(file, "任务书"))
@@ -52,7 +52,7 @@ public sealed class TaskRoutes : IRoutes
             workbook.Row(["目标", "比率写百分数，如 90%；其他写次数；书面说明不用填"]);
         }
 
-        return Results.File(file.ToArray(), File.ContentType, $"{File.Name}.{File.Ending}");
+        return new Download(Results.File(file.ToArray(), File.ContentType), $"{File.Name}.{File.Ending}", "任务书模板");
     }
 
     private static async Task<Answer<TaskImport>> Import(
