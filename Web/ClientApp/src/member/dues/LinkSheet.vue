@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
+import { copyText } from '@/shared/components/copy'
 import Sheet from '@/shared/components/Sheet.vue'
 import QrCode from '@/member/data/QrCode.vue'
 import Loaded from './Loaded.vue'
@@ -12,7 +13,6 @@ const link = figuresOf(
   async () => `${location.origin}/pay#${(await post('/api/me/dues/link', { upTo: props.upTo })).token}`,
 )
 void link.load()
-const { clipboard } = navigator
 const copied = ref(false)
 </script>
 
@@ -22,12 +22,7 @@ const copied = ref(false)
     <Loaded v-slot="{ data }" :figures="link">
       <QrCode :address="data" :aria-label="$t('dues.link')" />
       <p class="small address" data-testid="dues-link">{{ data }}</p>
-      <button
-        v-if="clipboard"
-        type="button"
-        class="button primary"
-        @click="clipboard.writeText(data).then(() => (copied = true))"
-      >
+      <button type="button" class="button primary" @click="copyText(data).then(() => (copied = true))">
         {{ copied ? $t('dues.copied') : $t('dues.copy') }}
       </button>
     </Loaded>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { copyText } from '@/shared/components/copy'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
@@ -7,7 +8,6 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ kind: 'calendar' | 'token' | 'bot'; secret: string; node?: string }>()
 const emit = defineEmits<{ close: [] }>()
 const { t } = useFormat()
-const { clipboard } = navigator
 const copied = ref(false)
 const example = computed(() =>
   props.node
@@ -23,12 +23,7 @@ const example = computed(() =>
     <a v-if="kind === 'calendar'" class="button primary" :href="secret.replace(/^https?/, 'webcal')">
       {{ t('programs.subscribe') }}
     </a>
-    <button
-      v-if="clipboard"
-      type="button"
-      class="button"
-      @click="clipboard.writeText(secret).then(() => (copied = true))"
-    >
+    <button type="button" class="button" @click="copyText(secret).then(() => (copied = true))">
       {{ t(copied ? 'programs.copied' : 'programs.copy') }}
     </button>
     <template v-if="kind !== 'calendar'">

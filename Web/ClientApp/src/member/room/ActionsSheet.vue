@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import { EMOJI, LIMITS, type Refusal } from '@/shared/api/wire'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { copyText } from '@/shared/components/copy'
 import Icon from '@/shared/components/Icon.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import Sheet from '@/shared/components/Sheet.vue'
@@ -31,7 +32,7 @@ const officer = props.room.officer.value
 const muted = props.room.muted.value.has(props.message.by)
 
 // On a phone holding a message opens this sheet and selects nothing.
-const copy = () => navigator.clipboard.writeText(props.message.text)
+const copy = () => copyText(props.message.text)
 
 async function attempt(work: () => Promise<unknown>) {
   try {
