@@ -5,6 +5,7 @@ import type { Hall } from '@/shared/components/seats'
 import { useFormat } from '@/shared/format/useFormat'
 import ExcuseButton from './ExcuseButton.vue'
 import GatheringCard from './GatheringCard.vue'
+import { useSeated } from './useSeated'
 
 /** A gathering that runs: who is there, and the seat to take. Only the first on a screen has the red button. */
 const props = defineProps<{ brief: Brief; first?: boolean }>()
@@ -19,6 +20,15 @@ const hall = computed<Hall>(() => {
     you: mine?.inside ? 'here' : mine?.expected && mine.presence !== 'excused' ? 'kept' : undefined,
   }
 })
+const mayExcuse = computed(() => {
+  const { mine, repliesClosed } = props.brief
+  // A summons that is pushed says nothing of presence: it goes to those who have not answered yet.
+  return mine?.expected && (mine.presence ?? 'absent') === 'absent' && !repliesClosed
+})
+useSeated(
+  () => props.brief,
+  (counts) => emit('changed', { ...props.brief, counts }),
+)
 </script>
 
 <template>
@@ -42,11 +52,7 @@ const hall = computed<Hall>(() => {
         data-testid="now-live-console"
         >{{ t('now.console') }}</RouterLink
       >
-      <ExcuseButton
-        v-else-if="brief.mine?.expected && brief.mine.presence === 'absent' && !brief.repliesClosed"
-        :brief="brief"
-        @changed="emit('changed', $event)"
-      />
+      <ExcuseButton v-else-if="mayExcuse" :brief="brief" @changed="emit('changed', $event)" />
     </div>
   </GatheringCard>
 </template>
