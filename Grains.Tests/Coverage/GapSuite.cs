@@ -125,7 +125,9 @@ public abstract class GapSuite(GrainsOverStorage hub)
         var (led, left) = (await it.Scene.NodeAsync(it.Root), await it.Scene.NodeAsync(it.Root));
         await it.HolderAsync(led, Role.Secretary, "支部书记");
         var resigning = await it.HolderAsync(left, Role.Secretary, "辞职的");
-        var pocket = await it.Scene.MemberAsync(await it.Scene.NodeAsync(led, "一组", NodeKind.Group), "口袋", relation: Relation.Pocket);
+        var group = await it.Scene.NodeAsync(led, "一组", NodeKind.Group);
+        var pocket = Scene.Person(group.Id, "口袋", relation: Relation.Pocket) with { CredentialHash = "own" };
+        await it.Scene.WriteAsync(RosterPlan.Empty with { Members = [pocket, Scene.Person(group.Id, "还没加入", relation: Relation.Pocket)] });
         await it.Scene.MemberAsync(it.Root, "申请人", Category.Applicant);
         it.Begin(Cycle.Month);
         await PresentAsync(it, pocket.Id);

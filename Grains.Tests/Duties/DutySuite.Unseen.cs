@@ -48,6 +48,45 @@ public abstract partial class DutySuite
     }
 
     [Fact]
+    public async Task Who_has_never_signed_in_is_not_absent_without_excuse_and_their_time_begins_when_they_join()
+    {
+        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 2);
+        var newcomer = (await year.Add(YearScene.Node(year.Branch, NodeKind.Group), 1, signedIn: false))[0];
+        await year.Hold("2026-01-16 16:00", ThemeDay, year.Members);
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        await year.Hold("2026-05-15 16:00", ThemeDay, year.Members);
+        Assert.Null(await Unseen(year, newcomer));
+
+        await year.Get<global::Storage.HubDatabase>().Execute($"update credential set must_change = 0 where member = {newcomer.Member}");
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        await year.Hold("2026-06-12 16:00", ThemeDay, year.Members);
+
+        Assert.Equal(1, (await year.Line(year.Secretary, MatterKind.Absent))?.Count);
+        Assert.Null(await Unseen(year, newcomer));
+        year.Go("2026-08-15 00:00");
+        Assert.Equal(1, (await Unseen(year, newcomer))?.Missed);
+    }
+
+    [Fact]
+    public async Task A_trial_counts_for_no_duty_makes_nobody_absent_and_is_no_presence_even_while_it_runs()
+    {
+        var year = await YearScene.Found(hub, "2025-10-10 10:00", registered: 3);
+        await year.Hold("2025-11-14 16:00", ThemeDay, [year.Secretary]);
+        var charter = year.Charter("2026-03-10 16:00", Flash) with { Trial = true };
+        var trial = await year.Plan(charter, 60, "主题党日");
+        year.Go("2026-03-10 16:00");
+        await trial.OpenAsync(year.Get<IGatheringStore>());
+
+        await trial.TellAsync(charter.OpensAt, new Enter(year.Secretary, "d"), new Enter(year.Members[1], "d"));
+        Assert.NotNull(await Unseen(year, year.Members[1]));
+        await trial.TellAsync(charter.OpensAt.AddHours(1), new Close(year.Secretary));
+
+        Assert.Equal(1, (await Unseen(year, year.Members[2]))?.Missed);
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Absent));
+        Assert.Null(await year.Line(year.Secretary, MatterKind.Minutes));
+    }
+
+    [Fact]
     public async Task A_contact_quiets_the_line_for_30_days_the_member_can_wake_it_a_leave_starts_the_time_anew_and_a_move_opens_a_transfer()
     {
         var year = await YearScene.Found(hub, Before, registered: 2);

@@ -50,10 +50,13 @@ internal sealed class YearScene(GrainsOverStorage hub)
 
     public Task Write(RosterPlan plan) => new RosterWriter(hub.Database, hub.Clock).ImportAsync(plan);
 
-    /// <summary>A new node with its people, the registered ones first.</summary>
-    public async Task<Actor[]> Add(RosterNode node, int registered, int others = 0, Role? leader = null)
+    /// <summary>
+    /// A new node with its people, the registered ones first. They have passwords of their own unless they never signed in.
+    /// </summary>
+    public async Task<Actor[]> Add(RosterNode node, int registered, int others = 0, Role? leader = null, bool signedIn = true)
     {
         RosterMember[] people = [.. Enumerable.Range(0, registered + others).Select(nth => Scene.Person(node.Id, relation: nth < registered ? Relation.Registered : Relation.Pocket))];
+        people = Array.ConvertAll(people, it => it with { CredentialHash = "hash", MustChange = !signedIn });
         await Write(new RosterPlan([node], people, leader is { } role ? [new RosterOffice(people[0].Id, role, node.Id)] : []));
         var actors = await Get<IOrganisationStore>().Actors([.. people.Select(static it => it.Id)], default);
         return [.. people.Select(it => actors[it.Id])];

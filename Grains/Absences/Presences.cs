@@ -19,7 +19,7 @@ public static class Presences
     /// <summary>The rows <c>h</c> of <c>held</c> and <c>r</c> of the roster, for gatherings of the branch or its groups that somebody missed without excuse.</summary>
     internal static Sql Missed(Sql branch) => $"""
         from held h cross join roster_line r
-        where h.node = {branch} and r.gathering = h.gathering and r.expected = 1
+        where h.node = {branch} and r.gathering = h.gathering and r.expected = 1 and r.not_joined = 0
             and (h.host = h.node or exists (select 1 from node part where part.id = h.host and part.parent = h.node))
             and not exists (select 1 from attendance_mark a where a.gathering = r.gathering and a.member = r.member and {GatheringJudge.Counts})
             and not exists (select 1 from excuse e where e.gathering = r.gathering and e.member = r.member and e.reason <> '')

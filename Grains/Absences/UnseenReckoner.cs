@@ -20,13 +20,15 @@ public sealed class UnseenReckoner(HubDatabase database, HubCalendar calendar) :
     /// <summary>Adds what has changed, and answers the branches that it concerns.</summary>
     internal async Task<IEnumerable<string>> Reckon(Changes changes, string[] branches, DutyPolicy policy, DateTimeOffset now)
     {
-        // A move between the groups of a branch is no arrival.
+        // A move between the groups of a branch is no arrival. The time before somebody first signed in does not count.
         var found = await database.Query<(string Member, string Branch, bool IsFormal, DateTimeOffset Since, int Missed)>($"""
             with people as materialized (
                 select m.id, p.branch, m.relation, (
                     select max(t.at) from (
                         select m.created_at as at
                         union all select ({Presences.Last($"m.id", $"p.branch")})
+                        union all select max(g.closed_at) from roster_line l join gathering g on g.id = l.gathering
+                        where l.member = m.id and l.not_joined = 1
                         union all select max(u.until) from unseen_answer u where u.member = m.id and u.answer = 'Leave'
                         union all select max(c.at) from organisation_change c left join node f on f.id = c.from_node
                         where c.subject = m.id and c.kind = 'Standing' and (

@@ -192,7 +192,7 @@ public sealed class CardService(
         var held = (await database.Query<HeldRow>($"""
             select g.opened_at as at, (
                 select count(*) from attendance_mark a where a.gathering = g.id and a.member = {card.Member} and a.inside = 1) as attended
-            from gathering g where g.node = {card.Host} and g.opened_at is not null and g.opened_at >= {since} and g.opened_at < {until}
+            from gathering g where g.node = {card.Host} and g.trial = 0 and g.opened_at >= {since} and g.opened_at < {until}
             """, cancellation)).ToLookup(row => MonthOf(row.At));
         var paid = await database.Query<string>($"""
             select substr(m.month, 1, 7) from dues_month m join dues_receipt r on r.id = m.receipt where m.member = {card.Member} and r.node = {card.Host}

@@ -41,9 +41,11 @@ internal sealed record DutyGathering(
 /// <summary>Works out what a gathering that is over means for each organisation that it concerns.</summary>
 public sealed class GatheringJudge(HubDatabase database, BranchPeople people, HubCalendar calendar) : IFeature
 {
-    /// <summary>Whether the mark <c>a</c> counts. Who objects to a late entry is absent until that is decided.</summary>
+    /// <summary>
+    /// Whether the mark <c>a</c> counts. One of a trial never does, and who objects to a late entry is absent until that is decided.
+    /// </summary>
     internal static Sql Counts => $"""
-        a.inside = 1 and not exists (
+        a.inside = 1 and not exists (select 1 from gathering tried where tried.id = a.gathering and tried.trial = 1) and not exists (
             select 1 from correction c join late_entry l on l.gathering = c.about
             where c.member = a.member and c.about = a.gathering and c.state = 'Open' and c.was = 'Present')
         """;

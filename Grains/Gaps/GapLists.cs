@@ -116,13 +116,14 @@ public sealed class GapLists(
         """;
 
     /// <summary>Since the day on which the months began, the member has not been present, has not come to the branch, and has had no leave.</summary>
+    /// <remarks>Somebody who has never signed in is not missed.</remarks>
     private Sql NotSeen(DateTimeOffset now)
     {
         // The second covers the end of a short month: six months after 31 August it is 28 February.
         var today = calendar.DateOf(now);
         var began = calendar.At(new[] { today.AddMonths(-UnseenMonths).AddDays(1), today.AddDays(1).AddMonths(-UnseenMonths) }.Max(), TimeOnly.MinValue);
         Sql notSeen = $"""
-            coalesce(({Presences.Last($"m.id", $"b.id")}), 0) < {began}
+            coalesce(({Presences.Last($"m.id", $"b.id")}), 0) < {began} and {Accounts.SignedIn.Ever($"m.id")}
             and exists (
                 select 1 from membership s cross join node k
                 where s.member = m.id and s.kind = 'Home' and s.since < {began} and (s.until is null or s.until >= {began}) and k.id = s.node and b.id in (k.id, k.parent))

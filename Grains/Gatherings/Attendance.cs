@@ -129,6 +129,10 @@ public sealed record RosterStatus(
     /// <summary>What the record said before a dispute was upheld.</summary>
     [Id(9)]
     public Minutes.MeetingMark? CorrectedFrom { get; init; }
+
+    /// <summary>还没加入, of somebody who is absent. The room does not know it: see <see cref="NotJoinedQueries"/>.</summary>
+    [Id(10)]
+    public bool NotJoined { get; init; }
 }
 
 /// <summary>The figures everyone in the room sees; absolute, so that a lost one does no harm.</summary>

@@ -91,7 +91,7 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             from roster_line r
             join gathering g on g.id = r.gathering
             left join excuse e on e.gathering = g.id and e.member = r.member
-            where r.member = {member}
+            where r.member = {member} and g.trial = 0
             order by g.opens_at desc, g.id limit {Paging.Most}
             """, cancellation);
         var marks = (gatherings.Count == 0 ? [] : await database.Query<OwnMark>($"""

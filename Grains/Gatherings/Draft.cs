@@ -27,6 +27,10 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
 
     public DateTimeOffset At => at;
     public string Node => node;
+    /// <summary>
+    /// In a trial nobody earns points, gets a notice that outlasts it, or stands in the audit for what was done in the room.
+    /// </summary>
+    public bool IsTrial { get; init; }
     public IReadOnlyList<Entry> Entries => _entries;
     public IReadOnlyList<Award> Awards => _awards;
     /// <summary>The changed row (state, closing time, slow mode).</summary>
@@ -47,7 +51,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
     public void Add(Entry entry) => _entries.Add(entry);
     public void Add(AttendanceMark mark) => _marks.Add(mark);
     public void Add(ReactionFact reaction) => _reactions.Add(reaction);
-    public void Add(Award award) => _awards.Add(award);
+    public void Add(Award award) => _awards.AddRange(IsTrial ? [] : [award]);
     public void Add(Ballot ballot) => _ballots[(ballot.Poll, ballot.Member)] = ballot;
     public void Add(IRoomFact fact) => _facts.Add(fact);
     /// <summary>Changes outside the room that must be committed with it, such as the standing that a vote decides.</summary>
@@ -91,8 +95,14 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         }
     }
 
-    public void Audit(string actor, string action, string subject, string detail = "") =>
-        _audit.Add(new AuditFact(at, actor, action, subject, detail));
+    public void Audit(string actor, string action, string subject, string detail = "")
+    {
+        // Posting rules are the organisation's, and hold after a trial too.
+        if (!IsTrial || action == RoomActions.PostingRules)
+        {
+            _audit.Add(new AuditFact(at, actor, action, subject, detail));
+        }
+    }
 
     /// <summary>What an officer ordered is on record.</summary>
     public RoomAnswer Ordered(Entry entry, string action)
@@ -112,6 +122,12 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         // By member, so that rows do not lie in the order in which people voted.
         Ballots = [.. _ballots.Values.OrderBy(static b => b.Member, StringComparer.Ordinal)],
         BallotCounts = [.. _counts.Values.Select(static seal => seal())],
-        Facts = [.. _facts, .. Told.Where(static member => !Guests.IsGuest(member) && !Tokens.Bots.IsBot(member)).Select(member => new Word(member, Urgency.Soon, at)), .. Terms is null ? [] : new IRoomFact[] { Terms }],
+        Facts =
+        [
+            .. _facts,
+            .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Tokens.Bots.IsBot(member))
+                .Select(member => new Word(member, Urgency.Soon, at)),
+            .. Terms is null ? [] : new IRoomFact[] { Terms },
+        ],
     };
 }

@@ -39,7 +39,8 @@ internal sealed partial class GatheringGrain
         }
 
         var room = _room!;
-        if (room.Charter.Summoner != by.Member || room.Charter.Node != asked.Node || room.Charter.Topic != asked.Topic)
+        if (room.Charter.Summoner != by.Member || room.Charter.Node != asked.Node || room.Charter.Topic != asked.Topic
+            || room.Charter.Trial != asked.Trial)
         {
             return new SummonAnswer(Rulebook.Conflict, null);
         }
@@ -93,6 +94,7 @@ internal sealed partial class GatheringGrain
     {
         var now = clock.Now();
         return RosterScope.AskCall(asked, by)
+            ?? Trials.Ask(asked)
             ?? (asked.Id != Id || !IsGatheringId(Id) ? Rulebook.GatheringId
             : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? Rulebook.TopicMissing
             : length < ShortestLength || length > RoomLimits.LongestLength ? Rulebook.LengthOutOfRange

@@ -87,7 +87,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         {
             GatheringScope.Live => $"g.state = 'Open' and {which} order by g.opens_at desc, g.id",
             GatheringScope.Planned => $"g.state = 'Planned' and {which} order by g.opens_at, g.id",
-            _ => $"g.state in ('Closed', 'Signed', 'NotHeld') and {which} order by g.opens_at desc, g.id",
+            _ => $"g.state in ('Closed', 'Signed', 'NotHeld') and g.trial = 0 and {which} order by g.opens_at desc, g.id",
         };
         return Read($"{list} limit {Paging.Clamp(count)}", cancellation);
     }
@@ -97,7 +97,7 @@ public sealed class GatheringQueries(HubDatabase database) : IFeature
         .. (await database.Query<SummaryRow>($"""
             select g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
                 g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
-                g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity,
+                g.place, g.guests, g.proceedings, g.chaired, g.sms, g.activity, g.trial,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1) as expected,
                 (select count(*) from roster_line r where r.gathering = g.id and r.expected = 1 and exists (
                     select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1)) as present,

@@ -11,7 +11,7 @@ internal class GatheringData
     public const string Columns = """
         g.id, g.node, g.node_path, g.node_name, g.subtree, g.type, g.topic, g.activists, g.summoner, g.summoner_name,
         g.opens_at, g.summoned_at, g.state, g.opened_at, g.closes_at, g.closed_at, g.slow_seconds, g.epoch, g.head,
-        g.fence, g.alive_at, g.clock_set, g.sms, g.emergency, g.place, g.guests, g.proceedings, g.chaired, g.activity
+        g.fence, g.alive_at, g.clock_set, g.sms, g.emergency, g.place, g.guests, g.proceedings, g.chaired, g.activity, g.trial
         """;
 
     public string Id { get; set; } = "";
@@ -43,11 +43,13 @@ internal class GatheringData
     public string? Proceedings { get; set; }
     public bool Chaired { get; set; }
     public string? Activity { get; set; }
+    public bool Trial { get; set; }
 
     public GatheringCharter Charter => new(
         Id, Node, NodePath, NodeName, Subtree, Type, Topic, Activists, Summoner, SummonerName, OpensAt, SummonedAt)
     {
         Sms = Sms, Emergency = Emergency.Length > 0 ? Enum.Parse<Emergency>(Emergency) : null, Place = Place, Guests = Guests, Activity = Activity,
+        Trial = Trial,
     };
 
     public GatheringTerms Terms => new(State, OpenedAt, ClosesAt, ClosedAt, SlowSeconds)

@@ -28,13 +28,14 @@ public sealed class GatheringStore(HubDatabase database) : IGatheringStore, IFea
     internal static Sql Insert(GatheringCharter charter, GatheringTerms terms, string epoch) => $"""
         insert into gathering (
             id, node, node_path, node_name, subtree, type, topic, activists, summoner, summoner_name, opens_at, summoned_at,
-            state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen, sms, emergency, place, guests, proceedings, recorder, activity)
+            state, opened_at, closes_at, closed_at, slow_seconds, epoch, head, fence, alive_at, frozen,
+            sms, emergency, place, guests, proceedings, recorder, activity, trial)
         values (
             {charter.Id}, {charter.Node}, {charter.NodePath}, {charter.NodeName}, {charter.Subtree}, {charter.Type}, {charter.Topic},
             {charter.Activists}, {charter.Summoner}, {charter.SummonerName}, {charter.OpensAt}, {charter.SummonedAt},
             {terms.State}, {terms.OpenedAt}, {terms.ClosesAt}, {terms.ClosedAt}, {terms.SlowSeconds}, {epoch}, 0, 0, {charter.SummonedAt}, 0,
             {charter.Sms}, {charter.Emergency?.ToString() ?? ""}, {charter.Place}, {charter.Guests}, {terms.Proceedings.ToJson()},
-            {terms.Proceedings.Recorder?.Member}, {charter.Activity})
+            {terms.Proceedings.Recorder?.Member}, {charter.Activity}, {charter.Trial})
         on conflict do nothing
         """;
 

@@ -55,7 +55,7 @@ internal sealed partial class Room : ITalk
     public RoomSnapshot ToSnapshot() => new(Charter, Epoch, _fold.ToState(), Counts, Fence);
     public GatheringBrief ToBrief() => new(Charter, Terms, Counts);
     public IReadOnlyList<Entry> Decisions => _fold.ToState().Decisions;
-    public Draft Begin(DateTimeOffset now, string node = "") => new(Charter.Id, Fence, Head, now, node);
+    public Draft Begin(DateTimeOffset now, string node = "") => new(Charter.Id, Fence, Head, now, node) { IsTrial = Charter.Trial };
 
     /// <summary>Applies an entry that is committed already: the log being loaded.</summary>
     public void Load(Entry entry)
@@ -79,6 +79,11 @@ internal sealed partial class Room : ITalk
         if (draft.At < end)
         {
             draft.Add(new Call(draft.At));
+        }
+
+        if (Charter.Trial)
+        {
+            KeepFromWebhooks(draft);
         }
 
         if (Charter.Emergency is { } why)
@@ -150,8 +155,15 @@ internal sealed partial class Room : ITalk
     private void CloseRoom(Draft draft, Actor? by)
     {
         EndLog(draft, by);
+        if (Charter.Trial)
+        {
+            EndTrial(draft);
+            return;
+        }
+
         Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = draft.At });
         draft.Add(Minutes = MinutesDraft.Write(this));
+        draft.Add(new NotJoined());
         draft.Add(new GatheringTouched());
         RewardAttendance(draft);
         draft.News.Add(("closed", null));

@@ -85,7 +85,7 @@ internal sealed partial class Room
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {
         var phase = IsOpen ? Phase.Open : IsOver ? Phase.Over : Phase.Planned;
-        var answer = !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
+        var answer = IsForgotten || !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
             : command is IOrder && !IsOfficer(command.By) ? RefuseOrder(command.By)
             : WaitsForPeople(command) && Knows(command.By) ? Refuse(Rulebook.TwoThirds)
             : command.DecideIn(this, draft);

@@ -41,6 +41,10 @@ public sealed record GatheringCharter(
     [Id(16)]
     public string? Activity { get; init; }
 
+    /// <summary>试开: see <see cref="Trials"/>.</summary>
+    [Id(17)]
+    public bool Trial { get; init; }
+
     /// <summary>Only the database knows who is invited: see <see cref="GatheringQueries.Invited"/>.</summary>
     public bool InvitesByList() => Type.SpansUnits() || Activity is not null;
 

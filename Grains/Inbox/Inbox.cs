@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Accounts;
-using Grains.Backups;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Rules;
@@ -121,9 +120,8 @@ public enum Outcome
 }
 
 /// <summary>What concerns a member, in one place: read on one device, it is read on all, and nothing more leaves the hub.</summary>
-public sealed class InboxService(CommandRunner commands, HubDatabase database, IEnumerable<IChannel> channels, RestoreHold hold, TimeProvider clock) : IFeature
+public sealed class InboxService(CommandRunner commands, HubDatabase database, TimeProvider clock) : IFeature
 {
-    private const int NamesMost = 200;
     private const int DayMinutes = 24 * 60;
 
     /// <summary>After a summons thousands ask within seconds, and a query each would keep every other reader waiting.</summary>
@@ -133,33 +131,6 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, I
     {
         Patience = TimeSpan.FromMilliseconds(10),
     };
-
-    public async Task<Reached> Reached(GatheringCharter gathering, Actor officer, int expected, CancellationToken cancellation)
-    {
-        string[] ways = await hold.IsOn() ? [] : [.. channels.Where(static channel => channel.IsOn).Select(static channel => channel.Way.ToString())];
-        var left = (await database.Query<OpenCall>($"""
-            select l.member, i.at, i.rang_at, i.next_at, i.read_at, i.turn_at, g.closed_at,
-                (select min(r.at) from reach r where r.member = l.member and r.event = i.event) as tried_at,
-                case when i.read_at is not null and exists (
-                    select 1 from contact c where c.member = l.member and c.channel in {ways}
-                        and (c.chosen = 1 or not (c.channel in {Ways.Employers}) or not exists (select 1 from privacy p where p.member = c.member and p.audience = 'Nobody')))
-                    then 1 else 0 end as known,
-                case when i.read_at is not null and exists (
-                    select 1 from reach r join reach o on o.channel = r.channel and o.outcome = 'Sent' and o.at > r.at
-                    where r.member = l.member and r.event = i.event and r.outcome <> 'Refused')
-                    then 1 else 0 end as works,
-                case when g.sms = 1 and exists (select 1 from member m where m.id = l.member and m.phone is not null) then 1 else 0 end as texted
-            from roster_line l join gathering g on g.id = l.gathering left join inbox i on i.member = l.member and i.place = l.gathering and i.urgency = {Urgency.Now}
-            where l.gathering = {gathering.Id} and l.expected = 1
-                and not exists (select 1 from attendance_mark a where a.gathering = l.gathering and a.member = l.member)
-                and not exists (select 1 from excuse e where e.gathering = l.gathering and e.member = l.member and e.reason <> '')
-                and not exists (select 1 from reach r where r.member = l.member and r.place = l.gathering and r.outcome = 'Sent' and r.at >= {gathering.OpensAt})
-            order by l.member
-            """, cancellation)).GroupBy(static call => call.Member).ToLookup(calls => calls.Max(call => call.Stands(clock.Now())), static calls => calls.Key);
-        return new Reached(
-            expected - left[Progress.Waits].Count() - left[Progress.Lost].Count(), left[Progress.Lost].Count(),
-            RosterScope.KeepsAttendance(gathering, officer) ? [.. left[Progress.Lost].Take(NamesMost)] : []);
-    }
 
     /// <summary>The member wants messages on this channel, although the employer may look on.</summary>
     public Task<Refusal?> Choose(string member, Way channel) =>

@@ -84,7 +84,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select subject, news, at from election_notice where member = @Member order by at
             """),
         new("gatherings", "应到名单", ["roster_line"], """
-            select g.topic, g.node_name as organisation, g.opens_at, r.name, r.unit, r.category, r.relation, r.expected, r.eligible
+            select g.topic, g.node_name as organisation, g.opens_at, r.name, r.unit, r.category, r.relation, r.expected, r.eligible,
+                r.not_joined
             from roster_line r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at
             """),
         new("attendance", "进出记录", ["attendance_mark"], """
@@ -140,7 +141,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select g.topic, m.version, m.signed_at from minutes m join gathering g on g.id = m.gathering where m.signed_by = @Member order by m.signed_at
             """),
         new("summons", "召集的闪聚", ["gathering"], """
-            select topic, node_name as organisation, opens_at, closed_at from gathering where summoner = @Member order by opens_at
+            select topic, node_name as organisation, opens_at, closed_at from gathering where summoner = @Member
+                and trial = 0 order by opens_at
             """),
         new("inbox", "收件箱", ["inbox"], """
             select urgency, place, at, read_at from inbox where member = @Member order by at

@@ -14,7 +14,7 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
 {
     /// <summary>Few at a time, because rooms that are open share the journal.</summary>
     private const int ErasedAtOnce = 20;
-    private const string Blank = """{"authorName":"","text":""}""";
+    internal const string Blank = """{"authorName":"","text":""}""";
 
     private static readonly TimeSpan LifeLogKept = TimeSpan.FromDays(30);
     private static readonly TimeSpan Every = TimeSpan.FromMinutes(1);

@@ -45,7 +45,8 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
         var first = daily ? since : until.AddDays(1);
         var (from, to) = Span(since, until);
         Sql sessions = $"""
-            from roster_line r join gathering g on g.id = r.gathering where r.member = m.id and g.opened_at >= {from} and g.opened_at < {to}
+            from roster_line r join gathering g on g.id = r.gathering
+            where r.member = m.id and g.trial = 0 and g.opened_at >= {from} and g.opened_at < {to}
             """;
         return (await database.Query<MonthCounts>($"""
             select m.id as member,
@@ -95,7 +96,7 @@ public sealed class MonthFacts(HubDatabase database, HubCalendar calendar) : IFe
             """;
         Sql sessions = $"""
             select g.opened_at as at, g.topic as title, null as item, g.id as gathering from roster_line r join gathering g on g.id = r.gathering
-            where r.member = {member} and g.opened_at >= {from} and g.opened_at < {to} and {which}
+            where r.member = {member} and g.trial = 0 and g.opened_at >= {from} and g.opened_at < {to} and {which}
             """;
         Sql lessons = $"select at, title, id as item, null as gathering from lesson where member = {member} and at >= {from} and at < {to} and withdrawn_at is null";
         Sql suggestions = $"""

@@ -111,6 +111,11 @@ public static class Rulebook
     public static readonly Refusal KindBranchOrGroup = new("kind.branch-or-group", "组织生活会由党支部或党小组召开。", "Only a branch or a Party group can hold this meeting.");
     public static readonly Refusal KindUnits = new("kind.units", "由党委、党总支、联盟、集群或网格召集下属和挂靠的单位。", "This is for a committee, general branch, alliance, cluster or grid and its units.");
     public static readonly Refusal KindGuests = new("kind.guests", "只有闪聚、党课、主题党日和联合活动可以邀请来宾。", "Only flash gatherings, Party lessons, theme days and joint activities can have guests.", 400);
+    public static readonly Refusal TrialPlain = new(
+        "trial.plain", "试开是马上开始的闪聚，不发短信，也不能设为紧急。",
+        "A trial is a flash gathering that starts now. It sends no SMS and can't be an emergency.", 400);
+    public static readonly Refusal TrialOrganisation = new(
+        "trial.organisation", "虚拟党支部和组织生活小组不能试开。", "Virtual branches and life groups can't hold a trial.");
     public static readonly Refusal GuestName = new("guest.name", "请填写姓名，最多 20 个字。", "Enter your name, up to 20 characters.", 400);
     public static readonly Refusal GuestCode = new("guest.code", "链接或签到码不对，或者已经失效。请向主办方索取。", "That link or code is wrong or no longer works. Ask the host for a new one.", 404);
     public static readonly Refusal GuestsFull = new("guest.full", "来宾已满 500 人。", "This meeting already has 500 guests.");

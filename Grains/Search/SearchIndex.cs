@@ -174,8 +174,8 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
             await database.Execute($"insert into search_place (id, seq) select value ->> 0, 0 from {Rows(rooms.Except(known.Keys).Select(static room => new object[] { room }))} where true on conflict do nothing", cancellation);
         }
 
-        var gatherings = (await database.Query<(string Id, string Node, string Topic)>($"select id, node, topic from gathering where id in {rooms}", cancellation))
-            .ToDictionary(static it => it.Id);
+        var gatherings = (await database.Query<(string Id, string Node, string Topic, bool Trial)>(
+            $"select id, node, topic, trial from gathering where id in {rooms}", cancellation)).ToDictionary(static it => it.Id);
         var (texts, reached) = (new Dictionary<(string, long), Text>(), new List<(string Place, long From, long To)>());
         foreach (var room in rooms.TakeWhile(_ => texts.Count < Part))
         {
@@ -187,7 +187,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
             {
                 // A changed message takes the place that it has.
                 var said = entry.Kind == EntryKind.Edited ? (await log.One(room, entry.Target!.Value, cancellation))?.ChangedBy(entry) : IsSaid(entry.Kind) ? entry : null;
-                if (said is not null)
+                if (said is not null && !gathering.Trial)
                 {
                     texts[(room, said.Seq)] = new Text(room, said.Seq, said.At, said.Kind == EntryKind.Opened ? gathering.Topic : $"{said.Text}\n{said.File?.Name}", places);
                 }

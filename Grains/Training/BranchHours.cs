@@ -94,6 +94,7 @@ public sealed class BranchHours(CommandRunner commands, HubDatabase database, Ho
             count(case when exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member and a.inside = 1) then 1 end) as attended
         from gathering g join roster_line r on r.gathering = g.id and r.expected = 1
         where g.opened_at >= {calendar.At(month.First, TimeOnly.MinValue)} and g.opened_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
+            and g.trial = 0
             and (g.node in ({Nodes(node)}) or (g.subtree = 1 and g.node in ({TrainingRights.Lines([node])}) and r.member in ({Members(node)})))
         group by g.id order by g.opened_at, g.id
         """);

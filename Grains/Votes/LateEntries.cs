@@ -121,7 +121,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 
     private static Changes Store(Room room, IReadOnlyList<RosterLine> roster, string[] present, Excuse[] excuses)
     {
-        IRoomFact[] facts = [room.Terms, .. excuses, MinutesDraft.Write(room), new GatheringTouched()];
+        IRoomFact[] facts = [room.Terms, .. excuses, MinutesDraft.Write(room), new NotJoined(), new GatheringTouched()];
         var changes = new Changes()
             .Must(GatheringStore.Insert(room.Charter, room.Terms, room.Epoch))
             .Must($"update gathering set frozen = 1, head = {room.Head} where id = {room.Id}")

@@ -77,6 +77,8 @@ public sealed class OfficerPagesTests(HubServer hub)
         Assert.Equal([0xEF, 0xBB, 0xBF], reply.Bytes[..3]);
         Assert.Equal("text/csv", reply.ContentHeaders.ContentType!.MediaType);
         Assert.Equal($"attachment; filename=attendance-{id}.csv", reply.ContentHeaders.ContentDisposition!.ToString().Split("; filename*")[0]);
+        Assert.Matches(@"^img src=x onerror=alert\(1\)支部-测试结束-到会情况-\d{4}-\d\d-\d\d\.csv$",
+            reply.ContentHeaders.ContentDisposition.FileNameStar);
         var lines = Encoding.UTF8.GetString(reply.Bytes.AsSpan(3)).Split("\r\n");
         Assert.StartsWith("姓名,单位", lines[0], StringComparison.Ordinal);
         Assert.Equal(1 + 5 + 1, lines.Length);
@@ -92,7 +94,7 @@ public sealed class OfficerPagesTests(HubServer hub)
         using var zip = new ZipArchive(new MemoryStream(reply.Bytes));
         using var reader = new StreamReader(zip.Entries.Single(static e => e.FullName.Contains("sheet", StringComparison.Ordinal) && e.FullName.EndsWith(".xml", StringComparison.Ordinal) && e.FullName.Contains("worksheets", StringComparison.Ordinal)).Open());
         var sheet = await reader.ReadToEndAsync();
-        Assert.Contains("'=HYPERLINK", sheet, StringComparison.Ordinal);
+        Assert.Contains("t=\"inlineStr\"><x:is><x:t xml:space=\"preserve\">=HYPERLINK", sheet, StringComparison.Ordinal);
         Assert.DoesNotContain("<x:f>", sheet, StringComparison.Ordinal);
         Assert.Equal(6, sheet.Split("<x:row").Length - 1);
     }

@@ -105,6 +105,8 @@ public sealed class GoldenTests
             Counts)),
         ["branch"] = static () => FakeOutlet.Text(Events.Branch(new BranchLive("b-1", 7, At))),
         ["news"] = static () => FakeOutlet.Text(Events.News(new GatheringNews("opened", new(Charter, Terms, Counts), null), new Mine(true, null, false))),
+        ["news-trial"] = static () => FakeOutlet.Text(
+            Events.News(new GatheringNews("opened", new(Charter with { Trial = true }, Terms, Counts), null), new Mine(true, null, false))),
         ["points"] = static () => FakeOutlet.Text(Events.Points(Push)),
         ["consultation"] = static () => FakeOutlet.Text(Events.Consultation(Consulted, "m-2"))
             + FakeOutlet.Text(Events.Consultation(Consulted with { Entries = [] }, "m-1")),

@@ -53,7 +53,10 @@ public sealed class GatheringExports(Looks looks, RosterReader rosters, LogQueri
             await Write(rows, file, sheet, spool, cancellation);
             spool.Position = 0;
             context.Response.Headers.CacheControl = "private, no-store";
-            return Results.Stream(spool, file.ContentType, $"{file.Name}-{entrance!.Id}.{file.Ending}");
+            var charter = entrance!.Gathering.Charter;
+            return new Download(
+                Results.Stream(spool, file.ContentType), $"{file.Name}-{charter.Id}.{file.Ending}",
+                charter.NodeName, charter.Topic, charter.Trial ? $"试开{sheet}" : sheet, $"{calendar.DateOf(charter.OpensAt):yyyy-MM-dd}");
         }
         catch
         {

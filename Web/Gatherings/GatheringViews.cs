@@ -12,9 +12,11 @@ namespace Web.Gatherings;
 /// <param name="OpensAt">Unix milliseconds, up to 180 days ahead; now where absent.</param>
 /// <param name="Emergency">Why phones ring in people's quiet hours, too. It is put on record.</param>
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>
+/// <param name="Trial">试开: a flash gathering that begins now and leaves nothing behind.</param>
 public sealed record SummonRequest(
     string? Id, string? Node, bool Subtree, GatheringType? Type, string? Topic, [Optional] bool Activists, [Optional] int? Minutes, [Optional] long? OpensAt,
-    [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null, AgendaItem[]? Agenda = null, string? Recorder = null);
+    [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null,
+    AgendaItem[]? Agenda = null, string? Recorder = null, bool? Trial = null);
 
 /// <summary>A gathering on a list: the protocol's <c>Brief</c>, which <see cref="BriefJson"/> writes to the live hub.</summary>
 public sealed record BriefView(
@@ -24,6 +26,9 @@ public sealed record BriefView(
     public string? Place { get; init; }
 
     public bool? Guests { get; init; }
+
+    /// <summary>试开. It ends as <c>notHeld</c>.</summary>
+    public bool? Trial { get; init; }
 
     /// <summary>It was planned and is open, so only an officer can still enter 请假.</summary>
     public bool? RepliesClosed { get; init; }
@@ -37,6 +42,7 @@ public sealed record BriefView(
     {
         Place = charter.Place.Length > 0 ? charter.Place : null,
         Guests = charter.Guests ? true : null,
+        Trial = charter.Trial ? true : null,
         RepliesClosed = charter.RepliesClosed(terms) ? true : null,
     };
 }
@@ -97,12 +103,18 @@ public sealed record RosterLineView(
     bool Inside, DateTimeOffset? FirstInAt, int Seconds, int Messages, string? Reason, DateTimeOffset? RemindedAt, bool? Withheld, bool? OnSite, bool? Disputed,
     MeetingMark? CorrectedFrom)
 {
+    /// <summary>还没加入: absent, and had never signed in when the gathering ended. Told over HTTP alone.</summary>
+    public bool? NotJoined { get; init; }
+
     public static RosterLineView Of(RosterStatus status)
     {
         var line = status.Line;
         return new RosterLineView(
             line.Member, line.Name, line.Unit, line.Category, line.Relation, line.Expected, line.Eligible, line.Granted ? true : null, status.Presence,
             status.Inside, status.FirstIn, status.Seconds, status.Messages, status.Reason, status.RemindedAt, line.Name.Length == 0 ? true : null,
-            line.OnSite ? true : null, status.Disputed ? true : null, status.CorrectedFrom);
+            line.OnSite ? true : null, status.Disputed ? true : null, status.CorrectedFrom)
+        {
+            NotJoined = status.NotJoined ? true : null,
+        };
     }
 }

@@ -11,7 +11,8 @@ namespace Web.Gatherings;
 /// are left out of their lines (ADR 14); the lines stay.
 /// </summary>
 public sealed class RosterReader(
-    IGrainFactory grains, AttendanceQueries attendance, GatheringQueries gatherings, NodeQueries nodes, WithheldNames names) : IFeature
+    IGrainFactory grains, AttendanceQueries attendance, GatheringQueries gatherings, NodeQueries nodes, WithheldNames names,
+    NotJoinedQueries notJoined) : IFeature
 {
     /// <param name="search">Part of a name; whose name is withheld is found by none.</param>
     public async Task<RosterPage> Page(Entrance entrance, int after, Presence? only, string? search, CancellationToken cancellation)
@@ -71,11 +72,13 @@ public sealed class RosterReader(
 
         var withheld = await Withheld([.. page.Lines.Select(static status => status.Line.Member)], entrance, cancellation);
         var readsReasons = RosterScope.ReadsReasons(entrance.Gathering.Charter, entrance.Actor);
+        string[] absent = [.. page.Lines.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Line.Member)];
+        var outside = await notJoined.Among(entrance.Gathering, absent, cancellation);
         return page with
         {
             Lines = Array.ConvertAll(page.Lines, status => withheld.Contains(status.Line.Member)
                 ? status with { Line = status.Line with { Member = "", Name = "" }, Reason = null }
-                : status with { Reason = readsReasons ? status.Reason : null }),
+                : status with { Reason = readsReasons ? status.Reason : null, NotJoined = outside.Contains(status.Line.Member) }),
         };
     }
 

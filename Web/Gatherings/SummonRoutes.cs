@@ -121,6 +121,7 @@ public sealed partial class SummonRoutes : IRoutes
         Guests = asked.Guests,
         Sms = asked.Sms,
         Emergency = asked.Emergency,
+        Trial = asked.Trial == true,
     };
 
     private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) => new Fields()

@@ -11,7 +11,12 @@ namespace Web.Halls;
 /// <param name="Code">The check-in code, while the meeting is open.</param>
 public sealed record HallView(
     string Id, string Organisation, GatheringType Type, string Topic, GatheringState State, DateTimeOffset OpensAt, DateTimeOffset ClosesAt, DateTimeOffset ServerAt,
-    string[] Agenda, int Item, HallSeats Seats, HallGate? Gate, HallSpeaker? Speaker, HallPoll? Poll, HallVote? Vote, string? Pinned, string? Code);
+    string[] Agenda, int Item, HallSeats Seats, HallGate? Gate, HallSpeaker? Speaker, HallPoll? Poll, HallVote? Vote,
+    string? Pinned, string? Code)
+{
+    /// <summary>试开</summary>
+    public bool? Trial { get; init; }
+}
 
 /// <summary>应到, 实到 and 请假. <paramref name="Here"/> are the people in the room now, or after the end those who came.</summary>
 public sealed record HallSeats(int Expected, int Present, int Here, int Excused);
@@ -77,7 +82,10 @@ public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQ
             [.. terms.Proceedings.Agenda.Select(static item => item.Title)], terms.Proceedings.Current,
             new HallSeats(counts.Expected, counts.Present, isOpen ? counts.Inside : counts.Present, counts.Excused), GateOf(counts.Voting, vote) ?? GateToBegin(meeting, counts),
             HallSpeaker.Of(speaker), HallPoll.Of(poll), vote is null ? null : HallVote.Of(vote, counts.Voting?.Ballots ?? 0),
-            isOpen ? await screens.Pinned(charter.Id, officer) : null, isOpen ? await codes.Current(charter.Id) : null);
+            isOpen ? await screens.Pinned(charter.Id, officer) : null, isOpen ? await codes.Current(charter.Id) : null)
+        {
+            Trial = charter.Trial ? true : null,
+        };
     }
 
     /// <summary>What is being decided, or else what was decided last. A vote's result leaves with its agenda item.</summary>

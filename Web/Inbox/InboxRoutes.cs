@@ -46,10 +46,11 @@ public sealed class InboxRoutes : IRoutes
         api.MapGet("/gatherings/{id}/reached", Reached);
     }
 
-    private static async Task<Answer<Reached>> Reached(Entrance? entrance, InboxService inbox, CancellationToken cancellation) =>
+    private static async Task<Answer<Reached>> Reached(
+        Entrance? entrance, ReachQueries reach, bool detail = false, CancellationToken cancellation = default) =>
         entrance is null ? Rulebook.NotFound
         : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
-        : await inbox.Reached(entrance.Gathering.Charter, entrance.Actor, entrance.Gathering.Expected, cancellation);
+        : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);
 }
 
 /// <summary>A visible page has shown what the inbox says of this place.</summary>

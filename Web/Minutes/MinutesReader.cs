@@ -27,11 +27,16 @@ public sealed record MinutesView(
     string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
-public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool? Disputed);
+public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool? Disputed)
+{
+    /// <summary>还没加入: absent, and had never signed in when the meeting ended.</summary>
+    public bool? NotJoined { get; init; }
+}
 
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
-    MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes, WithheldNames names, OpenDisputes disputes) : IFeature
+    MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes,
+    WithheldNames names, OpenDisputes disputes, NotJoinedQueries notJoined) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) => RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
@@ -65,11 +70,16 @@ public sealed class MinutesReader(
             entrance.Actor with { Path = charter.NodePath },
             RosterScope.KeepsAttendance(charter, entrance.Actor) ? [] : Array.ConvertAll(people, it => new Subject(it.Member, charter.NodePath)), default);
         var disputed = await disputes.OfMeeting(charter.Id);
-        return
-        [
-            .. people.Select(it => new MinutesName(withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly, disputed.Contains(it.Member) ? true : null))
-                .OrderBy(static it => it.Name.Length == 0),
-        ];
+        string[] absent = [.. people.Where(static it => it.Presence == Presence.Absent).Select(static it => it.Member)];
+        var outside = await notJoined.Among(entrance.Gathering, absent, default);
+        return [.. people.Select(NameOf).OrderBy(static it => it.Name.Length == 0)];
+
+        MinutesName NameOf(MinutesPerson it) => new(
+            withheld.Contains(it.Member) ? "" : it.Name, it.Capacity, it.Presence, it.Late, it.LeftEarly,
+            disputed.Contains(it.Member) ? true : null)
+        {
+            NotJoined = outside.Contains(it.Member) ? true : null,
+        };
     }
 
     private async Task<MinutesContent> Content(GatheringSummary meeting)

@@ -46,6 +46,11 @@ public static class BriefJson
             writer.WriteBoolean("guests"u8, true);
         }
 
+        if (charter.Trial)
+        {
+            writer.WriteBoolean("trial"u8, true);
+        }
+
         if (charter.RepliesClosed(terms))
         {
             writer.WriteBoolean("repliesClosed"u8, true);

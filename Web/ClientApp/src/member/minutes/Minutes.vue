@@ -25,7 +25,9 @@ function print() {
 useEvent('news', (news) => news.gathering.id === props.id && void load())
 watch(
   brief,
-  (it) => (it?.state === 'cancelled' || it?.state === 'notHeld') && router.replace(`/meeting/${props.id}`),
+  (it) =>
+    (it?.state === 'cancelled' || it?.state === 'notHeld') &&
+    router.replace(`/${it.trial ? 'room' : 'meeting'}/${props.id}`),
 )
 </script>
 

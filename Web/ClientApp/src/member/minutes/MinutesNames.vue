@@ -11,7 +11,7 @@ const groupOf = (it: MinutesName) => (it.presence === 'present' ? it.capacity : 
 
 function label(it: MinutesName): string {
   const name = it.name || t('common.withheld')
-  const marks = (['late', 'leftEarly', 'disputed'] as const)
+  const marks = (['late', 'leftEarly', 'disputed', 'notJoined'] as const)
     .filter((mark) => it[mark])
     .map((mark) => t(`minutes.marks.${mark}`))
   return marks.length ? t('minutes.marked', { name, marks: marks.join(t('minutes.comma')) }) : name

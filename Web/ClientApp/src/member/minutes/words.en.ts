@@ -29,6 +29,7 @@ const words: typeof zh = {
   },
   marks: {
     disputed: 'Disputed',
+    notJoined: 'not joined yet',
     present: 'present',
     late: 'late',
     leftEarly: 'left early',

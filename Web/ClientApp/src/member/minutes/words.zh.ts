@@ -27,6 +27,7 @@ export default {
   },
   marks: {
     disputed: '有异议',
+    notJoined: '还没加入',
     present: '实到',
     late: '迟到',
     leftEarly: '早退',

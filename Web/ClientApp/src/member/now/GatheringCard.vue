@@ -10,8 +10,12 @@ import { useFormat } from '@/shared/format/useFormat'
 const props = defineProps<{ brief: Brief; hall?: Hall }>()
 const { t, term, count } = useFormat()
 const line = computed(() => {
-  const { type, nodeName } = props.brief
-  const words = { type: term('type', type), node: nodeName, n: count(props.hall?.expected ?? 0) }
+  const { type, trial, nodeName } = props.brief
+  const words = {
+    type: term('type', trial ? 'trial' : type),
+    node: nodeName,
+    n: count(props.hall?.expected ?? 0),
+  }
   return t(props.hall ? 'now.lineExpected' : 'now.line', words)
 })
 </script>
@@ -23,6 +27,7 @@ const line = computed(() => {
     <div>
       <h2>{{ brief.topic }}</h2>
       <p class="quiet small">{{ line }}</p>
+      <p v-if="brief.trial" class="small" data-testid="now-trial">{{ t('now.trial') }}</p>
       <p v-if="brief.mine?.presence === 'excused'" class="quiet small">{{ t('now.saidExcused') }}</p>
       <p v-else-if="hall?.you" class="quiet small">{{ t(`now.you-${hall.you}`) }}</p>
     </div>

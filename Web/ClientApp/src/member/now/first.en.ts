@@ -3,6 +3,7 @@ import type zh from './first.zh'
 const words: typeof zh = {
   title: 'Today',
   running: 'On now',
+  trial: 'This is a trial: no attendance, points or minutes are kept.',
   inside: '{n} here',
   enter: 'Take your seat',
   back: 'Back to the room',

@@ -1,6 +1,7 @@
 export default {
   title: '今天',
   running: '正在开',
+  trial: '这是试开：不记出勤和积分，没有纪要。',
   inside: '{n} 人在座',
   enter: '入座',
   back: '回到会场',

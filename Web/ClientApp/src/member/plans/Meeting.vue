@@ -31,7 +31,9 @@ useEvent('news', (news) => news.gathering.id === props.id && void load())
   <div v-else class="page with-side" data-testid="meeting" :data-state="state">
     <div class="stack">
       <header>
-        <p class="quiet small">{{ plan.brief.nodeName }} · {{ term('type', plan.brief.type) }}</p>
+        <p class="quiet small">
+          {{ plan.brief.nodeName }} · {{ term('type', plan.brief.trial ? 'trial' : plan.brief.type) }}
+        </p>
         <h1>{{ plan.brief.topic }}</h1>
       </header>
       <section class="card main stack">
@@ -43,7 +45,8 @@ useEvent('news', (news) => news.gathering.id === props.id && void load())
             {{ [plan.place, t('plans.calledBy', { name: plan.brief.summoner })].filter(Boolean).join(' · ') }}
           </p>
         </div>
-        <p v-if="state === 'cancelled' || state === 'notHeld'" role="status" data-testid="meeting-off">
+        <p v-if="plan.brief.trial && state !== 'open'" role="status">{{ t('room.trialOver') }}</p>
+        <p v-else-if="state === 'cancelled' || state === 'notHeld'" role="status" data-testid="meeting-off">
           <span class="tag ochre">{{ term('state', state) }}</span>
           {{ plan.cancelReason ?? t('plans.notHeld') }}
         </p>

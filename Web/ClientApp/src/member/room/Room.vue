@@ -23,6 +23,8 @@ import { useRoom } from './useRoom'
 // Beside the conversation on wide screens, behind a button on a phone: who only talks need not load them.
 const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
 const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
+const TrialLine = defineAsyncComponent(() => import('./TrialLine.vue'))
+const TrialOver = defineAsyncComponent(() => import('./TrialOver.vue'))
 const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
 const LifeEvaluation = defineAsyncComponent(() => import('@/member/evaluations/LifeEvaluation.vue'))
 const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
@@ -50,8 +52,10 @@ const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
   <div class="room">
     <RoomHeader :room="room" :wide="wide" :panes="panes" @more="more = true" />
     <ConnectionLine figures :behind="room.behind.value" :catching-up="phase === 'catchingUp'" />
+    <TrialLine v-if="brief?.trial && isOpen" />
+    <TrialOver v-if="brief?.trial && !isOpen" />
     <StateBlock
-      v-if="phase === 'refused'"
+      v-else-if="phase === 'refused'"
       :title="$t('room.refused')"
       :refusal="room.refusal.value"
       retry

@@ -26,6 +26,8 @@ const out = computed(() => t(isOpen.value ? 'room.leave' : 'nav.back'))
 const waiting = computed(
   () => props.room.questions.value.filter((it) => !it.hidden && !it.mergedInto && !it.answered).length,
 )
+/** Nothing is left of a trial that is over. */
+const forgotten = computed(() => brief.value?.trial && !isOpen.value)
 const seen = ref(0)
 /** Only what came since one last looked. */
 const fresh = computed(() => (isOpen.value ? Math.max(0, waiting.value - seen.value) : 0))
@@ -59,13 +61,13 @@ function more() {
       }}</span>
     </template>
     <RouterLink
-      v-if="seat?.officer || brief?.mine?.officer"
+      v-if="(seat?.officer || brief?.mine?.officer) && !forgotten"
       :class="wide ? 'button slim' : 'link small'"
       :to="`/console/${room.id}`"
       >{{ t('now.console') }}</RouterLink
     >
     <button
-      v-if="!panes && brief"
+      v-if="!panes && brief && !forgotten"
       type="button"
       class="icon"
       :aria-label="t('room.more', { n: fresh })"

@@ -88,6 +88,8 @@ const words: typeof zh = {
   whyMuted: 'Reason: {reason}',
   mayNot: 'You can read but not post',
   readOnly: 'The gathering is over; read only',
+  trialOver: 'The trial is over',
+  trialGone: 'Attendance, messages and polls have been deleted. There are no points and no minutes.',
   openMinutes: 'Minutes',
   refused: 'You cannot enter this room',
   note: {

@@ -86,6 +86,8 @@ export default {
   whyMuted: '理由：{reason}',
   mayNot: '你可以看，不能发言',
   readOnly: '已经结束，只能查看',
+  trialOver: '试开结束了',
+  trialGone: '出勤、发言和投票都已清除，没有积分，也没有纪要。',
   openMinutes: '看纪要',
   refused: '进不去这个房间',
   note: {
@@ -97,7 +99,7 @@ export default {
     decision: '决定（未经表决）：{text}',
     extended: '延长到 {t}',
     closing: '还有 5 分钟',
-    summonedAgain: '已再次提醒缺席的同志',
+    summonedAgain: '再次召集了缺席的同志',
     closed: '会议已结束',
     pollOpened: '征求意见：{text}',
     pollClosed: '征求意见结束：{text}',

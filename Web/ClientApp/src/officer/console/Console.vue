@@ -6,6 +6,8 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
+import TrialLine from '@/member/room/TrialLine.vue'
+import TrialOver from '@/member/room/TrialOver.vue'
 import Agenda from './Agenda.vue'
 import VotePanel from '@/officer/votes/VotePanel.vue'
 import Decide from './Decide.vue'
@@ -48,7 +50,9 @@ const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
     <template v-else>
       <TopLine :view="view" />
       <ConnectionLine figures :behind="room.behind.value" :catching-up="room.phase.value === 'catchingUp'" />
-      <Report v-if="over" :view="view" />
+      <TrialLine v-if="brief.trial && live" />
+      <TrialOver v-if="brief.trial && !live" />
+      <Report v-else-if="over" :view="view" />
       <template v-else>
         <div v-if="!wide" class="tabs" role="tablist">
           <button

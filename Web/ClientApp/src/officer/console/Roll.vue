@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
-import { readReached } from '@/shared/api/gatherings'
+import { computed, ref } from 'vue'
 import { refusalOf } from '@/shared/api/refusal'
 import type { Refusal, RosterLine } from '@/shared/api/wire'
 import { handOn } from '@/shared/components/handOn'
@@ -10,19 +9,20 @@ import Seats from '@/shared/components/Seats.vue'
 import { MOST_SEATS } from '@/shared/components/seats'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow, useNow } from '@/shared/live/clock'
-import { useNotice } from '@/shared/live/useNotice'
 import Course from './Course.vue'
 import Figures from './Figures.vue'
 import NamedSeats, { type Seated } from './NamedSeats.vue'
+import Reach from './Reach.vue'
 import Roster from './Roster.vue'
 import type { ConsoleView } from './useConsole'
+import { useReach } from './useReach'
 import { isReminded } from './useRoster'
 
 /** Who is here and who is not, and the way to call those who are not. */
 const props = defineProps<{ view: ConsoleView; live: boolean }>()
-const { t, count, clock } = useFormat()
+const { t, count } = useFormat()
 const now = useNow()
-const { room, roster, counts, timeline } = props.view
+const { brief, room, roster, counts, timeline } = props.view
 const refusal = ref<Refusal>()
 const busy = ref(false)
 
@@ -47,32 +47,15 @@ async function attempt(work: Promise<unknown>) {
   refusal.value = await work.then(() => undefined, refusalOf)
   busy.value = false
 }
+const reach = useReach(room.id, () => (props.live ? counts.value?.absent : undefined))
 async function remind(member: string) {
   await attempt(room.run('Remind', member))
   if (!refusal.value) roster.reminded(serverNow(), member)
+  await reach.read()
 }
-/** How far the summons got. Whoever has come by another way meanwhile need not be called any more. */
-const reached = shallowRef<Awaited<ReturnType<typeof readReached>>>()
-useNotice(
-  ['reached'],
-  () =>
-    void readReached(room.id)
-      .then((read) => (reached.value = read))
-      .catch(() => undefined),
-  () => room.id,
-)
-const missed = computed(() =>
-  roster.people.value.filter(
-    (it) => it.presence === 'absent' && reached.value?.members.includes(it.member) && it.member,
-  ),
-)
-const lost = computed(() => (roster.people.value.length ? missed.value.length : reached.value?.unreachable))
-const names = computed(() => missed.value.map((it) => it.name).join(t('console.and')))
-const again = ref<{ at: number; n: number }>()
 async function remindAll() {
-  const n = rest.value
   await attempt(room.run('SummonAgain'))
-  if (!refusal.value) again.value = { at: now.value, n }
+  await reach.read()
 }
 </script>
 
@@ -93,12 +76,6 @@ async function remindAll() {
       />
     </div>
     <Figures v-if="counts.expected" :counts="counts" />
-    <p v-if="live && reached && counts.expected" class="small quiet said" data-testid="console-reached">
-      {{ t('console.notified', { n: count(reached.notified) }) }}
-      <template v-if="lost">
-        · {{ t('console.unreachable', { n: count(lost) }) }}{{ names && t('console.call', { names }) }}
-      </template>
-    </p>
     <template v-if="live">
       <button
         v-if="rest"
@@ -111,12 +88,14 @@ async function remindAll() {
       >
         <Icon name="bell" />{{ t('console.again', { n: count(rest) }) }}
       </button>
-      <p class="small quiet said" role="status">
-        {{ again ? t('console.againDone', { t: clock(again.at), n: count(again.n) }) : '' }}
-      </p>
+      <Reach
+        v-if="brief && counts.absent && reach.figures.value"
+        :brief="brief"
+        :figures="reach.figures.value"
+      />
       <RefusalNote :refusal="refusal" />
     </template>
-    <Roster :roster="roster" :room="room" :live="live" @remind="remind" />
+    <Roster :roster="roster" :room="room" :live="live" :reach="reach" @remind="remind" />
     <Course v-if="live && timeline" class="course" :timeline="timeline" :expected="counts.expected" />
   </section>
 </template>
@@ -138,13 +117,6 @@ async function remindAll() {
 .hall {
   width: min(100%, 31rem);
   margin: 0 auto;
-}
-.said {
-  margin-top: -8px;
-  text-align: center;
-}
-.said:empty {
-  display: none;
 }
 .button {
   min-height: 3.25rem;

@@ -12,6 +12,7 @@ import { wholeMinutes } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import type { RoomView } from '@/member/room/useRoom'
+import type { ReachView } from './useReach'
 import { isReminded, type RosterFilter, type RosterView } from './useRoster'
 
 /** The roster by name: first those who are absent, each with what can be done about it. */
@@ -19,6 +20,7 @@ const props = defineProps<{
   roster: RosterView
   room: RoomView
   live: boolean
+  reach?: ReachView
 }>()
 defineEmits<{ remind: [member: string] }>()
 const FILTERS: RosterFilter[] = ['absent', 'present', 'excused', 'all']
@@ -36,13 +38,21 @@ async function mark({ member, onSite }: RosterLine) {
   failed.value = await marking.then(() => void props.roster.marked(member, !onSite), refusalOf)
 }
 
+/** 已提醒 is said only of those whom a call has reached, whatever was pressed. */
+function calledOf(it: RosterLine): string | undefined {
+  const { remindedAt, why } = (missing(it) && props.reach?.lines.value.get(it.member)) || {}
+  if (why) return t('console.unreachableFor', { why: t(`console.why.${why}`) })
+  return remindedAt ? t('console.remindedAt', { t: clock(remindedAt) }) : undefined
+}
+
 /** What is special about somebody: their unit only where several are here. */
 function about(it: RosterLine): string {
   return [
-    props.live &&
-      it.presence === 'absent' &&
-      it.remindedAt &&
-      t('console.remindedAt', { t: clock(it.remindedAt) }),
+    calledOf(it),
+    it.presence === 'absent' &&
+      it.notJoined &&
+      props.reach?.lines.value.get(it.member)?.why !== 'notJoined' &&
+      t('console.why.notJoined'),
     props.live && it.onSite && t('console.onSite'),
     it.unit !== props.room.brief.value?.nodeName && it.unit,
     it.expected ? filter.value === 'all' && term('presence', it.presence) : t('console.invited'),

@@ -39,12 +39,12 @@ async function extend() {
       <h1>{{ brief.topic }}</h1>
       <p class="small quiet">
         <RouterLink :to="`/branch/${brief.node}`">{{ brief.nodeName }}</RouterLink> ·
-        {{ term('type', brief.type) }}
+        {{ term('type', brief.trial ? 'trial' : brief.type) }}
       </p>
     </div>
     <p class="state small">
       <span
-        v-if="state"
+        v-if="state && !(brief.trial && state !== 'open')"
         :class="{ running: state === 'open' }"
         data-testid="console-state"
         :data-state="state"
@@ -76,7 +76,7 @@ async function extend() {
         {{ t('console.extend') }}
       </button>
       <RouterLink
-        v-else-if="!brief.openedAt"
+        v-else-if="!brief.openedAt && !brief.trial"
         class="button slim"
         :to="`/meeting/${brief.id}`"
         data-testid="console-plan"
@@ -98,15 +98,15 @@ async function extend() {
         data-testid="console-close"
         @click="closing = true"
       >
-        {{ t('console.closeSign') }}
+        {{ t(brief.trial ? 'console.closeTrial' : 'console.closeSign') }}
       </button>
     </div>
     <RefusalNote :refusal="refusal" />
     <HallTools v-if="pairing" :gathering="brief.id" @close="pairing = false" />
     <ConfirmSheet
       v-if="closing"
-      :title="t('console.closeSign')"
-      :text="t('console.closeAsk')"
+      :title="t(brief.trial ? 'console.closeTrial' : 'console.closeSign')"
+      :text="t(brief.trial ? 'console.closeTrialAsk' : 'console.closeAsk')"
       :confirm="t('console.closeNow')"
       :run="() => room.run('Close')"
       @close="closing = false"

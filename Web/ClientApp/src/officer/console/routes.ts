@@ -12,6 +12,7 @@ export default [
     async beforeEnter(to) {
       const id = String(to.params.id)
       const brief = await readGathering(id).catch(() => undefined)
+      if (brief?.trial && brief.state !== 'open') return { name: 'room', params: { id } }
       if (brief?.state === 'cancelled' || brief?.state === 'notHeld') return `/meeting/${id}`
       return !brief || brief.mine?.officer || { name: 'room', params: { id } }
     },

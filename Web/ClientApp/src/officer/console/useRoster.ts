@@ -30,7 +30,11 @@ export function merge(
 ): RosterLine[] {
   const changed = new Map(delta.map((it) => [it.member, it]))
   // Lines without a name are told apart by nothing: those held stay, those that come follow.
-  const kept = held.map((it) => (it.withheld ? it : (changed.get(it.member) ?? it)))
+  // What is pushed does not say who has never signed in.
+  const kept = held.map((it) => {
+    const next = it.withheld ? undefined : changed.get(it.member)
+    return next && it.notJoined ? { ...next, notJoined: true } : (next ?? it)
+  })
   const known = new Set(held.map((it) => it.member))
   const added = delta.filter((it) => it.withheld || !known.has(it.member))
   return [...kept, ...added].filter((it) => matches(it, filter, search))

@@ -29,7 +29,7 @@ watchEffect(() => serverSaid(props.view.serverAt))
   <div class="hall" data-testid="hall">
     <header>
       <img src="/icons/hub.svg" alt="" />
-      <p>{{ view.organisation }} · {{ term('type', view.type) }}</p>
+      <p>{{ view.organisation }} · {{ term('type', view.trial ? 'trial' : view.type) }}</p>
       <p v-if="stale" role="status">{{ t('hall.stale', { t: clock(view.serverAt) }) }}</p>
       <time v-else>{{ clock(view.serverAt) }}</time>
     </header>

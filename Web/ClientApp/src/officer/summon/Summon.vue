@@ -37,8 +37,8 @@ const MANY = 100
 const { t, term, count, dayClock } = useFormat()
 const beside = useWide(1200)
 const router = useRouter()
-/** A proposal of the service desk comes filled in. */
-const filled = useRoute().query as { node?: string; topic?: string; pool?: string }
+/** A proposal of the service desk comes filled in, and so does a trial. */
+const filled = useRoute().query as { node?: string; topic?: string; pool?: string; trial?: string }
 const now = useNowStore()
 const session = useSession()
 const nodes = shallowRef<SummonNode[]>()
@@ -49,7 +49,8 @@ const id = gatheringId()
 const nodeId = ref('')
 const subtree = ref(true)
 const type = ref<GatheringType>('flash')
-const topic = ref(filled.topic ?? '')
+const tried = ref(filled.trial === '1')
+const topic = ref(filled.topic ?? (tried.value ? t('summon.trialTopic') : ''))
 const minutes = ref(DEFAULT_MINUTES)
 const planned = ref(!!filled.pool)
 const opensAt = ref(toField(serverNow() + LEAD_MS))
@@ -70,6 +71,15 @@ onMounted(() =>
 )
 
 const node = computed(() => nodes.value?.find((it) => it.id === nodeId.value))
+/** What members founded holds no trials. */
+const mayTry = computed(() => !/^[vl]-/.test(nodeId.value))
+const trial = computed(() => tried.value && mayTry.value)
+// A trial is a flash gathering that begins now and wakes nobody.
+watch(trial, (on) => {
+  if (!on) return
+  type.value = 'flash'
+  planned.value = sms.value = urgent.value = false
+})
 /** There is a choice only where people belong to the organisation itself and others to those below. */
 const layered = computed(() => !!node.value?.members && node.value.subtreeMembers > node.value.members)
 const below = computed(() => subtree.value || !layered.value)
@@ -77,7 +87,7 @@ const members = computed(() => (below.value ? node.value?.subtreeMembers : node.
 
 const offered = useOffer(nodeId, type, below, activists)
 const { offer, kind, preview } = offered
-const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal)
+const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal && !trial.value)
 const people = computed(() => preview.value?.invited ?? members.value)
 /** People are called by their post, so their units say more than the organisation does. */
 const ofPosts = computed(() =>
@@ -102,11 +112,18 @@ onMounted(() =>
     .catch(() => undefined),
 )
 const groupStudy = computed(
-  () => type.value === 'flash' && nodeId.value.startsWith('b-') && agenda.value.some((it) => it.study),
+  () =>
+    type.value === 'flash' &&
+    !trial.value &&
+    nodeId.value.startsWith('b-') &&
+    agenda.value.some((it) => it.study),
 )
 const past = computed(() => planned.value && !(fromField(opensAt.value) > serverNow()))
 
 const said = computed(() => topic.value.trim() || term('type', type.value))
+const submitText = computed(() =>
+  t(trial.value ? 'summon.submitTrial' : 'summon.submit', { n: count(people.value) }),
+)
 
 async function load() {
   try {
@@ -145,6 +162,7 @@ const quick = () =>
 function submit() {
   return call({
     type: type.value,
+    trial: trial.value || undefined,
     topic: topic.value.trim(),
     minutes: minutes.value,
     activists: activists.value,
@@ -183,7 +201,11 @@ function submit() {
       <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
       <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
       <form v-else class="stack" @submit.prevent="submit">
-        <KindChoice v-if="offer" v-model="type" :kinds="offer.kinds" />
+        <label v-if="mayTry" class="row check"
+          ><input v-model="tried" type="checkbox" data-testid="summon-trial" />{{ t('summon.trial') }}</label
+        >
+        <p v-if="trial" class="small quiet">{{ t('summon.trialNote') }}</p>
+        <KindChoice v-else-if="offer" v-model="type" :kinds="offer.kinds" />
         <StateBlock
           v-if="offered.refusal.value"
           :refusal="offered.refusal.value"
@@ -259,7 +281,7 @@ function submit() {
             </label>
           </div>
         </fieldset>
-        <fieldset>
+        <fieldset v-if="!trial">
           <legend class="legend">{{ t('summon.when') }}</legend>
           <div class="choices">
             <label v-for="it in [false, true]" :key="String(it)" class="choice">
@@ -288,10 +310,10 @@ function submit() {
         <label v-if="kind?.takesActivists" class="row check"
           ><input v-model="activists" type="checkbox" />{{ t('summon.activists') }}</label
         >
-        <label v-if="canText" class="row check"
+        <label v-if="canText && !trial" class="row check"
           ><input v-model="sms" type="checkbox" data-testid="summon-sms" />{{ t('summon.sms') }}</label
         >
-        <label class="row check"
+        <label v-if="!trial" class="row check"
           ><input v-model="urgent" type="checkbox" data-testid="summon-emergency" />{{
             t('summon.emergency')
           }}</label
@@ -304,7 +326,7 @@ function submit() {
         </div>
         <RefusalNote :refusal="refusal" />
         <button class="button primary" :aria-busy="busy" data-testid="summon-submit">
-          {{ people ? t('summon.submit', { n: count(people) }) : t('summon.submitPlain') }}
+          {{ people ? submitText : t('summon.submitPlain') }}
         </button>
       </form>
     </div>
@@ -315,7 +337,9 @@ function submit() {
       </template>
       <h2>{{ t('summon.read') }}</h2>
       <div class="card main" data-testid="summon-preview">
-        <p class="running small">{{ t('now.summoned', { who: node.name, kind: term('type', type) }) }}</p>
+        <p class="running small">
+          {{ t('now.summoned', { who: node.name, kind: term('type', trial ? 'trial' : type) }) }}
+        </p>
         <h3>{{ said }}</h3>
         <p class="small quiet">
           {{ planned && !past ? dayClock(fromField(opensAt)) : t('summon.nowWhen') }} ·
@@ -326,7 +350,7 @@ function submit() {
         v-if="asking"
         :title="t('summon.sure', { n: count(people) })"
         :text="t('summon.sureLine', { who: called, topic: wanted!.topic })"
-        :confirm="t('summon.submit', { n: count(people) })"
+        :confirm="submitText"
         :run="send"
         @close="asking = false"
       />

@@ -27,6 +27,11 @@ const words: typeof zh = {
   },
   submit: 'Summon 1 person | Summon {n} people',
   submitPlain: 'Summon',
+  trial: 'Trial (nothing is kept)',
+  trialNote:
+    'A trial is a flash gathering that starts now. Everyone is summoned as usual, and can take a seat, speak and vote. No attendance, points or minutes are kept.',
+  trialTopic: 'Try taking a seat, speaking and voting',
+  submitTrial: 'Summon {n} for a trial',
   quick: 'Call 1 person now, for {minutes} minutes | Call {n} people now, for {minutes} minutes',
   sure: 'Call {n} people?',
   sureLine: 'The topic is “{topic}”. It is sent to: {who}.',

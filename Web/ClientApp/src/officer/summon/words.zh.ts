@@ -20,6 +20,11 @@ export default {
   reason: { disaster: '抢险救灾', accident: '安全事故', health: '公共卫生事件', order: '上级紧急部署' },
   submit: '召集 {n} 人',
   submitPlain: '召集',
+  trial: '试开（不留记录）',
+  trialNote:
+    '试开是一场马上开始的闪聚，大家照常收到召集，可以入座、发言和投票。它不记出勤和积分，没有纪要，结束后全部清除。',
+  trialTopic: '试一试入座、发言和投票',
+  submitTrial: '召集 {n} 人试开',
   quick: '马上闪聚：{n} 人，{minutes} 分钟',
   sure: '召集 {n} 人？',
   sureLine: '主题是“{topic}”。{who}都会收到召集。',

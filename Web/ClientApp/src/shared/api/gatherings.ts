@@ -15,7 +15,7 @@ export const readVersions = (id: string, seq: number) =>
   get('/api/gatherings/{id}/messages/{seq}/versions', { id, seq })
 export const readRoster = (id: string, only?: Presence, after?: number, q?: string) =>
   get('/api/gatherings/{id}/roster', { id, only, after, q })
-export const readReached = (id: string) => get('/api/gatherings/{id}/reached', { id })
+export const readReached = (id: string) => get('/api/gatherings/{id}/reached', { id, detail: true })
 export const readTimeline = (id: string) => get('/api/gatherings/{id}/timeline', { id })
 /** All that a screen everybody sees may know. */
 export const readHall = (id: string) => get('/api/gatherings/{id}/hall', { id })

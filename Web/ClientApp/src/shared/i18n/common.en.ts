@@ -112,6 +112,7 @@ const words: typeof zh = {
       democraticLife: 'Democratic life meeting',
       secretaries: "Secretaries' meeting",
       jointActivity: 'Joint activity',
+      trial: 'Trial',
       themeDay: 'Theme day',
     },
     state: {

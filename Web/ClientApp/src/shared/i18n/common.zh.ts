@@ -111,6 +111,7 @@ export default {
       democraticLife: '民主生活会',
       secretaries: '书记联席会',
       jointActivity: '联合活动',
+      trial: '试开',
       themeDay: '主题党日',
     },
     state: {

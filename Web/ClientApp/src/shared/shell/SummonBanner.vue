@@ -31,7 +31,7 @@ const calls = computed(() => {
           ? t('now.again')
           : t('now.summoned', {
               who: summons.gathering.nodeName,
-              kind: t(`terms.type.${summons.gathering.type}`),
+              kind: t(`terms.type.${summons.gathering.trial ? 'trial' : summons.gathering.type}`),
             }),
       title: summons.gathering.topic,
       testid: 'summon-banner',

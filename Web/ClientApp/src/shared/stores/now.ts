@@ -21,7 +21,7 @@ export function place(view: NowView, brief: Brief): NowView {
   const next = { ...view }
   const known = lists.flatMap((list) => view[list]).find((it) => it.id === brief.id)
   for (const list of lists) next[list] = view[list].filter((it) => it.id !== brief.id)
-  if (brief.state === 'cancelled') return next
+  if (brief.state === 'cancelled' || (brief.trial && brief.state !== 'open')) return next
   const home = homeOf(brief)
   // What is pushed does not say where the member is.
   const one = { ...brief, mine: brief.mine && { ...known?.mine, ...brief.mine } }
