@@ -101,7 +101,7 @@ const words: typeof zh = {
     decision: 'Decided without a vote: {text}',
     extended: 'Extended to {t}',
     closing: '5 minutes left',
-    summonedAgain: 'Absent members were reminded',
+    summonedAgain: 'Absent members were summoned again',
     closed: 'The gathering is over',
     pollOpened: 'Poll: {text}',
     pollClosed: 'Poll closed: {text}',
