@@ -137,5 +137,8 @@ export default defineConfig({
     isolate: false,
     include: ['tests/**/*.test.ts'],
     setupFiles: ['tests/timers.ts'],
+    // For hangs only: the first test that needs a file waits until it is compiled.
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   },
 })

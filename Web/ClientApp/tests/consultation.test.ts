@@ -12,6 +12,7 @@ import * as api from '@/shared/api/consultations'
 import { byWait, hasReply, mayAnswer, merge, useConsultations } from '@/shared/stores/consultations'
 import { useSession } from '@/shared/stores/session'
 import { random } from './server'
+import { eventually } from './eventually'
 
 const HOUR = 3_600_000
 const entry = (s: number): ConsultationEntry => ({
@@ -149,7 +150,7 @@ describe('the lists of a desk', () => {
     let answer!: (it: Awaited<ReturnType<typeof api.readDesk>>) => void
     vi.spyOn(api, 'readDesk').mockReturnValue(new Promise((resolve) => (answer = resolve)))
     const loaded = lists.load()
-    await vi.waitFor(() => expect(api.readDesk).toHaveBeenCalled())
+    await eventually(() => expect(api.readDesk).toHaveBeenCalled())
     lists.put(thread({ id: 'q-7', waitingSince: 1 }))
     answer({ limitSeconds: 60, consultations: [], lateBelow: 0 })
     await loaded

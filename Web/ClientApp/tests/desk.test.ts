@@ -9,6 +9,7 @@ import Org from '@/officer/org/Org.vue'
 import { useDesk } from '@/shared/stores/desk'
 import { serverNow } from '@/shared/live/clock'
 import { useSession } from '@/shared/stores/session'
+import { eventually } from './eventually'
 
 const DAY = 86_400_000
 const row = (matter: Partial<MatterView>) =>
@@ -56,7 +57,7 @@ describe('what waits for an officer', () => {
     vi.stubGlobal('fetch', fetch)
     row({ kind: 'unseen', count: 2 })
     const line = row({ kind: 'unseen', id: 'm-1', title: undefined })
-    await vi.waitFor(() => expect(line.text()).toContain('周海燕长期没有参加组织生活'))
+    await eventually(() => expect(line.text()).toContain('周海燕长期没有参加组织生活'))
     await line.setProps({ matter: { ...line.props('matter') } })
     expect(fetch).toHaveBeenCalledOnce()
   })

@@ -3,6 +3,7 @@ import type { Joined, Message } from '@/shared/api/wire'
 import type { LiveConnection } from '@/shared/live/connection'
 import { RoomSession } from '@/shared/live/roomSession'
 import { ServerRoom, brief } from './server'
+import { eventually } from './eventually'
 
 /** A room that is over: it sends no frames, and its log is read page by page. */
 function closedRoom(log: Message[]): RoomSession {
@@ -46,7 +47,7 @@ describe('RoomSession', () => {
     session.start()
     for (const times of [1, 2]) {
       ups[0]!()
-      await vi.waitFor(() => expect(lives).toBe(times))
+      await eventually(() => expect(lives).toBe(times))
       expect(session.phase).toBe('live')
     }
   })

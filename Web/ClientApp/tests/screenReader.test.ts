@@ -11,6 +11,7 @@ import { useSession } from '@/shared/stores/session'
 import { useStudy } from '@/shared/stores/study'
 import Item from '@/member/study/Item.vue'
 import TodayStudy from '@/member/study/TodayStudy.vue'
+import { eventually } from './eventually'
 
 beforeAll(async () => {
   await useWords(['study', 'lessons'])
@@ -60,7 +61,7 @@ describe('a screen reader', () => {
     await router.push('/study')
     await flushPromises()
     loaded.value = true
-    await vi.waitFor(() => expect(focused()).toBe(shown.get('h1').element))
+    await eventually(() => expect(focused()).toBe(shown.get('h1').element))
     await flushPromises()
     expect(shown.get('[aria-live]').text()).toBe('学习')
 
@@ -74,7 +75,7 @@ describe('a screen reader', () => {
 
     expect(shown.get('[aria-live]').text()).toBe('')
     router.go(-2)
-    await vi.waitFor(() => expect(shown.get('[aria-live]').text()).toBe('今天'))
+    await eventually(() => expect(shown.get('[aria-live]').text()).toBe('今天'))
   })
 
   it('is told of loading only after a second', async () => {
@@ -111,7 +112,7 @@ describe('a screen reader', () => {
     vi.spyOn(useLive().connection, 'invoke').mockResolvedValue({ ok: true, seq: 4, worth: 'short' })
     const { shown } = await show(Item, { id: 's-1', at: '3' })
 
-    await vi.waitFor(() => expect(focused().id).toBe('r-3'))
+    await eventually(() => expect(focused().id).toBe('r-3'))
     expect(shown.findAll('h1').map((it) => it.text())).toEqual(['预备期'])
     const name = focused().getAttribute('aria-labelledby')!.split(' ')
     expect(name.map((id) => document.getElementById(id)?.textContent).join()).toMatch(/王一.*记录本上写清楚/)
@@ -120,7 +121,7 @@ describe('a screen reader', () => {
     expect(focused().tagName).toBe('TEXTAREA')
     await shown.get('#r-3 textarea').setValue('好')
     await shown.get('#r-3 form').trigger('submit')
-    await vi.waitFor(() => expect(focused().id).toBe('r-3'))
+    await eventually(() => expect(focused().id).toBe('r-3'))
     expect(shown.get('[data-testid=reflection-posted]').text()).toMatch(/^已发布。\s*没有积分/)
   })
 })

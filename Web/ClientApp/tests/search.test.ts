@@ -3,6 +3,7 @@ import { createPinia, setActivePinia } from 'pinia'
 import { beforeAll, expect, it, vi } from 'vitest'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import Search from '@/member/search/Search.vue'
+import { eventually } from './eventually'
 
 beforeAll(async () => {
   await useWords(['search'])
@@ -20,7 +21,7 @@ it('shows what it finds, however often Enter is pressed meanwhile', async () => 
   await form.trigger('submit')
   answers[0]!(Response.json({ items: [] }))
   await form.trigger('submit')
-  await vi.waitFor(() => expect(page.find('[data-testid=search-none]').exists()).toBe(true))
+  await eventually(() => expect(page.find('[data-testid=search-none]').exists()).toBe(true))
 
   await field.setValue('早班')
   await form.trigger('submit')
