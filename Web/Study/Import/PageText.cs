@@ -16,12 +16,7 @@ internal static partial class PageText
     /// <exception cref="FormatException">It is no text.</exception>
     public static string Decode(byte[] bytes, string? declared = null)
     {
-        if (bytes is [0xFE, 0xFF, ..])
-        {
-            return Encoding.BigEndianUnicode.GetString(bytes.AsSpan(2));
-        }
-
-        if (bytes is [0xFF, 0xFE, ..] || Utf8.IsValid(bytes))
+        if (bytes is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] || Utf8.IsValid(bytes))
         {
             return TableText.Decode(bytes).Text;
         }
