@@ -47,6 +47,8 @@ internal static class BrowserFonts
                 "selectfont",
                 new XElement("acceptfont", found.Select(static file => new XElement("glob", file))),
                 new XElement("rejectfont", new XElement("glob", "*.*"))),
+            // Full hinting would round every letter to whole pixels, which no phone does.
+            XElement.Parse("""<match target="pattern"><edit name="hintstyle"><const>hintslight</const></edit></match>"""),
             Generics.Select(static it =>
                 new XElement("alias", new XElement("family", it.Generic), new XElement("prefer", new XElement("family", it.Family)))));
 

@@ -22,6 +22,8 @@ public sealed class FontTests
             """, family);
 
         Assert.Equal(widths[1], widths[0]);
+        // Letters are not rounded to whole pixels.
+        Assert.NotEqual(Math.Round(widths[0]), widths[0]);
     }
 
     [Theory]

@@ -59,6 +59,9 @@ onMounted(load)
 summary {
   gap: 16px;
 }
+.figure {
+  flex: none;
+}
 .topic {
   font-weight: 600;
   text-decoration: none;
