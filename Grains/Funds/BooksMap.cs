@@ -11,7 +11,12 @@ namespace Grains.Funds;
 /// <summary>An organisation of the tree. A committee that has opened its books has a <paramref name="FirstMonth"/>.</summary>
 [method: ExplicitConstructor]
 public sealed record BooksNode(
-    string Id, string? Parent, NodeKind Kind, string Name, string Path, DateTimeOffset? DissolvedAt, string? Successor, DateOnly? FirstMonth, DateTimeOffset? OpenedAt);
+    string Id, string? Parent, NodeKind Kind, string Name, string Path, DateTimeOffset? DissolvedAt, string? Successor,
+    DateOnly? FirstMonth, DateTimeOffset? OpenedAt)
+{
+    /// <summary>A committee may, and so may an organisation that has none above it, such as a branch with a hub of its own.</summary>
+    public bool MayKeepBooks => Kind == NodeKind.Committee || Parent is null;
+}
 
 /// <summary>The tree as money sees it, with the policies and exchange rates. It never changes; a newer one replaces it.</summary>
 public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<BooksNode> nodes, IReadOnlyList<DuesPolicy> policies, IReadOnlyList<ExchangeRate> rates)
@@ -55,7 +60,8 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
     /// <summary>The node and everything below it, in tree order.</summary>
     public IEnumerable<BooksNode> Downwards(BooksNode node) => _children[node.Id].SelectMany(Downwards).Prepend(node);
 
-    public BooksNode? Committee(string? id) => Upwards(id).FirstOrDefault(static it => it.Kind == NodeKind.Committee);
+    /// <summary>The nearest committee, or the top organisation where there is none.</summary>
+    public BooksNode? Committee(string? id) => Upwards(id).FirstOrDefault(static it => it.MayKeepBooks);
 
     /// <summary>The nearest committee, if it has opened its books.</summary>
     public BooksNode? Books(string? id) => Committee(id) is { FirstMonth: not null } books ? books : null;

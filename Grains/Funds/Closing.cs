@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using Dapper;
 using Grains.Dues;
-using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
 using Grains.Time;
@@ -43,7 +42,7 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
         var rights = await directory.RightsOf(by);
         var (map, month, balances) = (rights.Map, calendar.DateOf(now).FirstOfMonth(), asked.Balances ?? []);
         return !rights.Serves(node) ? rights.Denied
-            : map.Find(node) is not { Kind: NodeKind.Committee, DissolvedAt: null } committee ? Rulebook.FundsLevel
+            : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? Rulebook.FundsLevel
             : committee.FirstMonth is not null ? Rulebook.FundsTwice
             : asked.FirstMonth?.FirstOfMonth() is not { } first || first < month.AddMonths(-MonthsBackMost) || first > month.AddYears(1) ? Rulebook.FundsFirstMonth
             : !balances.All(it => it is { Source: not null, Fen: >= 0 and <= Money.Most } && map.Committee(it.Node) == committee) ? Rulebook.DuesAmount

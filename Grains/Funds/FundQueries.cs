@@ -221,7 +221,8 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
     private static bool IsGuarded(FundRights rights, BooksState? books, string holder) => holder == books?.Id && !rights.Serves(holder);
 
     private static MoneyDesk DeskOf(FundRights rights, BooksNode node) =>
-        new(node.Id, node.Name, node.Kind == NodeKind.Committee, rights.Map.Books(node.Id) is not null, rights.Serves(node.Id), rights.Leads(node.Id), node.DissolvedAt is not null);
+        new(node.Id, node.Name, node.MayKeepBooks, rights.Map.Books(node.Id) is not null, rights.Serves(node.Id), rights.Leads(node.Id),
+            node.DissolvedAt is not null);
 
     private async Task<bool> Keeps(Actor by, string id) => await directory.RightsOf(by) is var rights && rights.Serves(id) && rights.Map.Find(id)?.FirstMonth is not null;
 
