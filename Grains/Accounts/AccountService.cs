@@ -158,6 +158,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
                     insert into credential (member, hash, must_change, failures, code_until) values ({member}, {hash}, 1, 0, {record.At + AccountLimits.CodeLife})
                     on conflict (member) do update set hash = excluded.hash, must_change = 1, code_until = excluded.code_until
                     """);
+                await transaction.Execute($"delete from slip where member = {member}");
                 // The phone may be what was lost or stolen.
                 await transaction.Execute($"delete from contact where member = {member} and channel = {Way.Sms}");
                 await DuesLock.AfterNewCodes(database, transaction, [member], record.Actor, record.At);

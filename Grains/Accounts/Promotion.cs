@@ -21,6 +21,7 @@ internal static class Promotion
         // A post of work beside that officer opens nothing that they don't have; dues stay locked anyway.
         var doubtful = Below(DuesLock.Issuer(member), orBeside: !Rights.IsPostOfWork(role));
         return entered
+            .May($"delete from slip where member = {member}")
             .May($"update credential set must_change = 1, code_until = 0 where member = {member} and {doubtful}")
             .May($"update contact set vouches = 0, proven_until = null where member = {member} and {doubtful}")
             .May($"update oidc_identity set vouches = 0 where member = {member} and {doubtful}")

@@ -19,6 +19,8 @@ public enum MatterKind
     /// <summary>A case of any kind that runs on the engine of cases.</summary>
     Case,
     Census,
+    /// <summary>Somebody has scanned the group's code and asks for their account.</summary>
+    Claim,
     /// <summary>A message of a chat that the organisation in charge decides about.</summary>
     Chat,
     /// <summary>A contract change to answer, an attestation to consent to, a selection to go on with, and a candidate's disputed score.</summary>

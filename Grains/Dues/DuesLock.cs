@@ -19,16 +19,8 @@ internal static class DuesLock
     /// <summary>Part of the transaction that stores the codes.</summary>
     public static async Task AfterNewCodes(HubDatabase database, DbTransaction transaction, string[] members, string officer, DateTimeOffset now)
     {
-        Sql close = $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";
-        // If the issuer's own account is locked, it may be in the hands of whoever issued its code. That is who must not confirm.
-        Sql open = $"""
-            insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at)
-            select {Ids.New("d-")} || m.id, m.id, 'Identity', 'Pending', case when n.kind = 'Group' then n.parent else n.id end,
-                {new HubCalendar().DateOf(now).FirstOfMonth()}, 0, coalesce((select max(barred) from dues_request where member = o.id and {Locks}), o.id), '', '', {now}
-            from member m join node n on n.id = m.node join member o on o.id = {officer} where m.id in {members}
-            """;
-        await Run(close);
-        await Run(open);
+        await Run(Close($"{members}", now));
+        await Run(Open($"{members}", officer, now));
 
         Task Run(Sql statement)
         {
@@ -36,6 +28,32 @@ internal static class DuesLock
             return transaction.Connection!.ExecuteAsync(database.Dialect(text), values, transaction);
         }
     }
+
+    /// <summary>The same for an account that was opened by an officer's slip, or by a claim that an officer confirmed.</summary>
+    /// <remarks>
+    /// Not where the hub's first secretary invites the first roster. The set-up link stands for the command line, whose codes lock
+    /// nothing, and there would be no second officer with an open account to confirm anybody.
+    /// </remarks>
+    public static Changes AfterInvitation(string member, string officer, DateTimeOffset now)
+    {
+        Sql members = $"""
+            (select i.id from member i where i.id = {member}
+                and not exists (select 1 from setup s where s.founder = {officer} and s.ended_at >= i.created_at))
+            """;
+        return new Changes().May(Close(members, now)).May(Open(members, officer, now));
+    }
+
+    private static Sql Close(Sql members, DateTimeOffset now) =>
+        $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";
+
+    // If the issuer's own account is locked, it may be in the hands of whoever issued its code. That is who must not confirm.
+    private static Sql Open(Sql members, string officer, DateTimeOffset now) => $"""
+        insert into dues_request (id, member, kind, state, desk, since, quarters, barred, note, answer, at)
+        select {Ids.New("d-")} || m.id, m.id, 'Identity', 'Pending', case when n.kind = 'Group' then n.parent else n.id end,
+            {new HubCalendar().DateOf(now).FirstOfMonth()}, 0,
+            coalesce((select max(barred) from dues_request where member = o.id and {Locks}), o.id), '', '', {now}
+        from member m join node n on n.id = m.node join member o on o.id = {officer} where m.id in {members}
+        """;
 
     /// <summary>Selects the officer who may still have the member's account; nobody once that is confirmed.</summary>
     public static Sql Issuer(string member) => $"(select max(barred) from dues_request where member = {member} and {Locks})";

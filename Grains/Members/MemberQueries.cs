@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
+using Grains.Accounts;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Storage;
@@ -48,6 +49,12 @@ public sealed class MemberQueries(HubDatabase database, TreeQueries tree) : IFea
     /// <summary>Those of the subtree whose phone number somebody else has too, anywhere in the hub. It signs neither of them in.</summary>
     public Task<IReadOnlyList<MemberLine>> SharingPhones(string path, string search, string? after, int count, CancellationToken cancellation) =>
         Page($"{Below(path)} and {SharesPhone}", search, after, count, cancellation);
+
+    /// <summary>Those of the subtree who have never signed in.</summary>
+    public Task<IReadOnlyList<MemberLine>> NotJoined(
+        string path, bool sharingPhones, string search, string? after, int count, CancellationToken cancellation) =>
+        Page($"{Below(path)} and not {SignedIn.Ever($"m.id")} and ({sharingPhones} = 0 or {SharesPhone})", search, after, count,
+            cancellation);
 
     private static Sql SharesPhone => $"exists (select 1 from member o where o.phone = m.phone and o.id <> m.id)";
 

@@ -309,6 +309,10 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         new("signIn", "登录凭据", ["credential"], """
             select must_change from credential where member = @Member
             """),
+        new("invitations", "邀请", ["slip", "account_claim"], """
+            select 'slip' as what, until from slip where member = @Member
+            union all select 'claim', until from account_claim where member = @Member
+            """),
         new("secondFactors", "两步验证", ["authenticator", "passkey", "recovery_code", "factor_duty"], """
             select 'app' as what, '' as name, at from authenticator where member = @Member
             union all select 'passkey', name, at from passkey where member = @Member

@@ -212,7 +212,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
     }
 
     // A term that has run out makes room for the next secretary, even if the clock has not recorded it yet.
-    private static Sql Expire(string node, Role role, DateTimeOffset now) => $"""
+    internal static Sql Expire(string node, Role role, DateTimeOffset now) => $"""
         update office set ended_at = until, ended_why = 'expired'
         where node = {node} and role = {role} and ended_at is null and until is not null and until <= {now}
         """;
@@ -225,7 +225,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
         {which}
         """, cancellation);
 
-    private static Changes Change(string action, string node, string holder, Role role) => new Changes()
+    internal static Changes Change(string action, string node, string holder, Role role) => new Changes()
         .Audit(action, holder, $"{node} {role}")
         .TouchDuties(node)
         .Tell(holder, NoticeKinds.Me, holder)

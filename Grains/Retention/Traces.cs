@@ -19,6 +19,7 @@ public sealed class Traces(HubDatabase database, RetentionPolicies policies) : I
             Expiry.Rows(database, DataKind.Sessions, sessions, "session", "expires_at", $"expires_at < {sessions.Before(now)}") with { Oldest = expired },
             .. ((string[])["inbox", "activity_notice", "reach", "channel_minute"]).Select(table => Expiry.Rows(database, DataKind.Inbox, Told, table, "at", $"at < {Told.Before(now)}")),
             Expiry.Rows(database, DataKind.Inbox, Told, "address_code", "at", $"at < {yesterday}"),
+            Expiry.Rows(database, DataKind.Inbox, Told, "account_claim", "at", $"until < {now}"),
             .. ((string[])["reading", "quiz_answer"]).Select(table => Expiry.Rows(database, DataKind.Reading, Read, table, "day", $"day < {firstDay}")),
             Expiry.Rows(database, DataKind.Reading, Read, "study_opened", "at", $"at < {Read.Before(now)}"),
             new Expiry(DataKind.Reading, Read, $"null", clearedDue, () => database.Execute($"update reading set cleared_item = null where {cleared}")),

@@ -47,6 +47,31 @@ public static class Rulebook
     public static readonly Refusal AccountOnlyWay = new("account.only-way", "请先设一个密码，否则解除以后就登录不了。", "Set a password first, or you won't be able to sign in afterwards.");
     public static readonly Refusal AccountOwn = new("account.own", "自己的密码请在“修改密码”中更改；忘记了请联系上级组织。", "Change your own password under “Change password”; if you have forgotten it, ask the organisation above.", 403);
     public static readonly Refusal AccountAbove = new("account.above", "此人担任职务，登录码须由其全部任职组织的上级签发；最上级组织的任职者由该组织的另一位负责人或系统管理员签发。", "This person holds an office. Only an officer above all organisations they serve in can issue a code; for officers of the top organisation, another of its leaders or the operator does.", 403);
+    public static readonly Refusal InvitationSlip = new(
+        "invitation.slip", "这张邀请单不能用了：已经用过、超过了 7 天，或已换新。加入过的请直接登录，否则请向支部再要一张。",
+        "This slip does not work: it was used or replaced, or is over 7 days old. Sign in if you have joined, or ask for a new one.", 404);
+    public static readonly Refusal InvitationGroup = new(
+        "invitation.group", "这个二维码已经失效，请向支部要新的。",
+        "This QR code no longer works. Ask your branch for the new one.", 404);
+    public static readonly Refusal InvitationJoined = new(
+        "invitation.joined", "其中有人已经加入，不需要邀请单。请刷新名单。",
+        "One of them has joined and needs no slip. Reload the list.");
+    public static readonly Refusal InvitationName = new(
+        "invitation.name", "请填写名册上的姓名。",
+        "Enter your name as it is on the roster.", 400);
+    public static readonly Refusal InvitationClaim = new(
+        "invitation.claim", "其中有申请已经处理，或现在不能确认。请看最新的名单。",
+        "One of these requests has been decided or cannot be confirmed now. Look at the list again.");
+    public static readonly Refusal InvitationCrowded = new(
+        "invitation.crowded", "等待确认的申请太多，请支部先处理，再来申请。",
+        "Too many requests are waiting. Ask your branch to go through them, then try again.");
+    public static readonly Refusal SetupLink = new(
+        "setup.link", "这个设置链接已经失效。如果还没设置完，请用服务器最近一次启动时显示的链接；否则请直接登录。",
+        "This set-up link no longer works. Use the one that the server printed at its last start, or sign in if the set-up has ended.",
+            404);
+    public static readonly Refusal SetupPeople = new(
+        "setup.people", "名册已经导入。设置完成后，可以在“组织树”里改名。",
+        "The roster has been imported. You can rename the organisation once the set-up has ended.");
     public static readonly Refusal StaffNumberShape = new("staff-number.shape", "工号只能有字母、数字和 - _ . /，最多 32 位。", "A staff number has at most 32 characters: letters, digits, and hyphens, underscores, dots or slashes.", 400);
     public static readonly Refusal StaffNumberAbove = new("staff-number.above", "凭工号可以登录，所以自己的工号和任职者的工号须由上级填写。", "A staff number lets somebody sign in, so your own and that of an officer are entered by the level above.", 403);
     public static readonly Refusal SignInSecondStep = new("sign-in.second-step", "还需要第二步验证。", "The second step is still needed.", 401);

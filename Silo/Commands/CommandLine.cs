@@ -42,8 +42,8 @@ internal static class CommandLine
     {
         SettingReader.ConfigOption(),
         RunCommand.Create(settings), CheckCommand.Create(settings), ConfigCommand.Create(settings), CheckCommand.Database(),
-        ImportCommand.Create(), AuditCommand.Create(), AccountCommand.Create(), OperatorCommand.Create(), SimulateCommand.Create(),
-        BackupCommand.Backup(), BackupCommand.Restore(), UpgradeCommand.Create(),
+        ImportCommand.Create(), AppointCommand.Create(), AuditCommand.Create(), AccountCommand.Create(), OperatorCommand.Create(),
+        SimulateCommand.Create(), BackupCommand.Backup(), BackupCommand.Restore(), UpgradeCommand.Create(),
     };
 
     private static int CodeOf(Exception fault) => fault switch

@@ -75,6 +75,7 @@ internal static class HubHost
         {
             DemoSignIns.Show(signIns, Places(settings.Url ?? new Uri(AddressOf(app))), phones?.Urls.First(), settings.Output);
         }
+        await SetupNotice.ShowAsync(app.Services, settings, Places(settings.Url ?? new Uri(AddressOf(app))));
         await settings.Output.FlushAsync(cancellation);
         _ = meetings?.GoOnAsync(meeting!, app.Services, app.Lifetime.ApplicationStopping).ContinueWith(
             static demo => Console.Error.WriteLine($"hub: the demo's people fell silent: {demo.Exception!.GetBaseException().Message}"),

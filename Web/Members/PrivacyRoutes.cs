@@ -33,7 +33,7 @@ public sealed class PrivacyRoutes : IRoutes
     /// </summary>
     private static async Task<Answer<MemberPageView>> Members(
         string id, HttpContext context, NodeDoor door, MemberQueries members, WithheldNames names, Looks looks, string? q, string? after,
-        bool? sharedPhone, CancellationToken cancellation)
+        bool? sharedPhone, bool? notJoined, CancellationToken cancellation)
     {
         if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
         {
@@ -47,6 +47,8 @@ public sealed class PrivacyRoutes : IRoutes
         }
 
         var rows = !files ? await members.OfNode(id, Shape.Short(q), after, Paging.Default, cancellation)
+            : notJoined == true
+                ? await members.NotJoined(place.Node.Path, sharedPhone == true, Shape.Short(q), after, Paging.Default, cancellation)
             : sharedPhone == true ? await members.SharingPhones(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation)
             : await members.OfSubtree(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation);
         var withheld = await names.AmongAsync(place.Actor, [.. rows.Select(static row => new Subject(row.Member, row.Path))], cancellation);

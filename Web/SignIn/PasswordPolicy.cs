@@ -67,17 +67,26 @@ public sealed class PasswordPolicy
             : Rulebook.PasswordCommon;
     }
 
-    private static IEnumerable<string> WordsOf(Profile member)
+    /// <summary>The same for somebody of whom only a name and a phone are known.</summary>
+    public Refusal? AdviseStranger(string password, string name, string phone) =>
+        Advise(password, null, [.. WordsOf(name, phone.TrimStart('+')).Where(IsTelling)]);
+
+    private static List<string> WordsOf(string name, params string[] digits)
     {
-        var digits = new[] { member.Number, member.Phone?.TrimStart('+') ?? "" };
-        var words = new List<string> { member.Name };
-        words.AddRange(Pinyin.Of(member.Name).SelectMany(Typed));
+        var words = new List<string> { name };
+        words.AddRange(Pinyin.Of(name).SelectMany(Typed));
         foreach (var number in digits.Where(static number => number.Length > TellingLetters))
         {
             // People take the end of a number, of four signs at least.
             words.AddRange(Enumerable.Range(0, number.Length - TellingLetters).Select(from => number[from..]));
         }
 
+        return words;
+    }
+
+    private static IEnumerable<string> WordsOf(Profile member)
+    {
+        var words = WordsOf(member.Name, member.Number, member.Phone?.TrimStart('+') ?? "");
         words.AddRange([member.Number[..6], member.Number[6..12]]);
         foreach (var unit in member.Line.Select(static step => step.Name))
         {
@@ -86,8 +95,10 @@ public sealed class PasswordPolicy
             words.AddRange(Pinyin.Of(unit).SelectMany(Pairs));
         }
 
-        return words.Where(static word => word.Length >= (char.IsAscii(word.FirstOrDefault()) ? TellingLetters : 2));
+        return words.Where(IsTelling);
     }
+
+    private static bool IsTelling(string word) => word.Length >= (char.IsAscii(word.FirstOrDefault()) ? TellingLetters : 2);
 
     private static IEnumerable<string> Pairs(string[] signs) => signs.Zip(signs.Skip(1), string.Concat).Prepend(string.Concat(signs));
 

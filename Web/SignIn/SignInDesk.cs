@@ -92,6 +92,11 @@ public sealed class SignInDesk(
     public async Task<SignInOutcome> VouchAsync(HttpContext context, string member, IProvider provider, bool isKnown, CancellationToken cancellation) =>
         await EnterAsync(context, new Entrant(member, await accounts.Vouched(member, cancellation), provider.Title, isKnown, provider.Provider, Links: false), rehashed: null);
 
+    /// <summary>The member has just chosen a first password on this device.</summary>
+    public Task<SignInOutcome> AdmitAsync(HttpContext context, string member, string hash, string? device) => EnterAsync(
+        context, new Entrant(member, hash, SignInRoutes.DeviceName(device, context.Request), IsKnown: true, Provider: null, Links: false),
+            null);
+
     /// <summary>The sign-in of this browser that waits for its second step.</summary>
     public async Task<(string Id, Entrant Entrant)?> WaitingAsync(HttpContext context) =>
         context.Request.Cookies[HalfCookie] is { } token && SessionToken.IdOf(token) is var id && await halves.Find(id) is { } entrant ? (id, entrant) : null;

@@ -173,6 +173,12 @@ const words: typeof zh = {
     act: 'Open',
     line: 'Set grades or answer a dispute',
   },
+  claim: {
+    one: '{title} asks to join',
+    many: '{n} requests to join wait for you',
+    act: 'Check',
+    line: 'From the QR code in the group chat',
+  },
   census: {
     one: 'The census “{title}” is open',
     many: '{n} censuses are open',

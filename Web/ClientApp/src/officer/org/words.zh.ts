@@ -139,6 +139,12 @@ export default {
     line: '评定等次或答复异议',
   },
   census: { one: '“{title}”正在摸排', many: '{n} 次摸排正在进行', act: '看进度', line: '' },
+  claim: {
+    one: '{title}申请加入，等你确认',
+    many: '{n} 个加入申请等你确认',
+    act: '去确认',
+    line: '扫了群里的二维码',
+  },
   lesson: { one: '微党课“{title}”等你审核', many: '{n} 节微党课等你审核', act: '去审核', line: '' },
   activity: {
     one: '活动“{title}”等你确定承办方式',

@@ -1,0 +1,74 @@
+using Grains.Members;
+using Grains.Organisation;
+using Grains.Rules;
+using Grains.Setup;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Api;
+using Web.Api.Views;
+using Web.Live.Wire;
+using Web.SignIn;
+
+namespace Web.Setup;
+
+/// <summary>
+/// Setting an empty hub up. All but the first route take the secret of the printed link, in the header <see cref="Header"/>.
+/// </summary>
+public sealed class SetupRoutes : IRoutes
+{
+    public const string Header = "X-Hub-Setup";
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/setup", async (SetupLinks links) => Answers.Ok(new SetupNeededView(await links.IsOpen()))).AllowAnonymous();
+        var linked = api.MapGroup("/setup").AllowAnonymous().AddEndpointFilter(Guard);
+        linked.MapGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
+        linked.MapPost("/organisation", Name);
+        linked.MapGet("/candidates", async (string? q, SetupService setup) =>
+            Answers.Ok(new FirstCandidatesView(await setup.Candidates(Shape.Short(q)))));
+        linked.MapPost("/secretary", Finish);
+    }
+
+    private static async ValueTask<object?> Guard(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
+        await call.HttpContext.RequestServices.GetRequiredService<SetupLinks>().Admits(call.HttpContext.Request.Headers[Header])
+            ? await next(call)
+            : Answers.Refused(Rulebook.SetupLink);
+
+    private static async Task<Answer<SetupView>> Name(NameOrganisation asked, SetupService setup) =>
+        await setup.Name(asked) is { } refusal ? refusal : await ProgressAsync(setup);
+
+    private static async Task<Answer<MeView>> Finish(
+        FirstSecretaryRequest asked, HttpContext context, SetupService setup, MemberQueries members, FirstPasswords passwords,
+        SignInDesk desk, MeReader me, CancellationToken cancellation)
+    {
+        if (await members.Profile(asked.Member ?? "", cancellation) is not { } profile)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) => policy.Advise(password, profile));
+        return refused is not null ? refused
+            : await setup.Finish(profile.Id, hash) is { } refusal ? refusal
+            : await me.AnswerAsync(await desk.AdmitAsync(context, profile.Id, hash, asked.Device), cancellation);
+    }
+
+    private static async Task<SetupView> ProgressAsync(SetupService setup) =>
+        new(await setup.Root() is { } root ? new SetupOrganisation(root.Id, root.Name, root.Kind) : null, await setup.People());
+}
+
+/// <param name="Needed">Nobody can sign in yet: the hub has printed a link.</param>
+public sealed record SetupNeededView(bool Needed);
+
+/// <summary>How far the set-up has got.</summary>
+public sealed record SetupView(SetupOrganisation? Organisation, long People);
+
+public sealed record SetupOrganisation(string Id, string Name, NodeKind Kind);
+
+public sealed record FirstCandidatesView(IReadOnlyList<FirstCandidate> People);
+
+public sealed record FirstSecretaryRequest(string? Member, string? Password, [Optional] string? Device)
+{
+    public override string ToString() => nameof(FirstSecretaryRequest);
+}
