@@ -16,7 +16,6 @@ const rest = computed(() => (props.all ? props.items.filter((it) => it !== first
 <template>
   <li :data-testid="`column-${column}`">
     <p :id="label" class="tiny quiet">{{ t(`study.columns.${column}`) }}</p>
-    <p v-if="!first" class="quiet small">{{ t('study.none') }}</p>
     <template v-for="it in first ? [first, ...rest] : []" :key="it.id">
       <RouterLink
         class="spread"

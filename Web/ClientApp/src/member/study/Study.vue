@@ -42,8 +42,12 @@ onMounted(load)
 watch(asked, load)
 
 const columns = computed(() =>
-  COLUMNS.map((column) => ({ column, items: week.value?.items.filter((it) => it.column === column) ?? [] })),
+  COLUMNS.map((column) => ({
+    column,
+    items: week.value?.items.filter((it) => it.column === column) ?? [],
+  })).filter((it) => it.items.length),
 )
+const mayPublish = computed(() => publishes(session.me?.offices ?? []).length > 0)
 const done = computed(() => columns.value.filter((it) => it.items.some(isRead)).length)
 const next = computed(() => columns.value.find((it) => it.items.some((one) => !isRead(one)))?.column)
 const featured = (items: StudyWeek['items']) => items.find((it) => !isRead(it))!
@@ -76,6 +80,12 @@ const span = computed(() =>
       </p>
       <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
       <Loading v-else-if="!week" :rows="12" />
+      <StateBlock v-else-if="!columns.length" class="card" :text="t('study.none')" data-testid="study-empty">
+        <RouterLink v-if="mayPublish" class="button slim" to="/org/study">{{
+          t('study.publishFirst')
+        }}</RouterLink>
+        <RouterLink v-else class="button slim" to="/study/articles">{{ t('study.articles') }}</RouterLink>
+      </StateBlock>
       <ul v-else class="columns">
         <template v-for="it in columns" :key="it.column">
           <li v-if="it.column === next" class="open">
@@ -112,9 +122,7 @@ const span = computed(() =>
           t('study.articles')
         }}</RouterLink>
         <RouterLink class="link" to="/study/choices">{{ t('study.choices') }}</RouterLink>
-        <RouterLink v-if="publishes(session.me?.offices ?? []).length" class="link" to="/org/study">{{
-          t('study.desk.title')
-        }}</RouterLink>
+        <RouterLink v-if="mayPublish" class="link" to="/org/study">{{ t('study.desk.title') }}</RouterLink>
       </nav>
       <LessonsCard v-if="week" />
     </div>

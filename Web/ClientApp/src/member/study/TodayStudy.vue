@@ -14,7 +14,7 @@ defineProps<{ primary?: boolean; undated?: boolean }>()
 const { t, day, clock } = useFormat()
 const now = useNow()
 const study = useStudy()
-const columns = computed(() => (study.week ? columnsOfToday(study.week) : []))
+const columns = computed(() => (study.week ? columnsOfToday(study.week).filter((it) => it.items.length) : []))
 </script>
 
 <template>
@@ -38,7 +38,7 @@ const columns = computed(() => (study.week ? columnsOfToday(study.week) : []))
       :label="t('study.pick')"
       :primary="primary"
     />
-    <section class="card" data-testid="study-columns">
+    <section v-if="columns.length" class="card" data-testid="study-columns">
       <div class="spread">
         <h2>{{ t('study.title') }}</h2>
         <RouterLink class="link small" to="/study"
