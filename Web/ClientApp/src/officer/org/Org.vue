@@ -6,6 +6,7 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import Tools from '@/shared/pages/Tools.vue'
+import SummonButton from '@/shared/shell/SummonButton.vue'
 import { useDesk } from '@/shared/stores/desk'
 import { useSession } from '@/shared/stores/session'
 import Matter from './Matter.vue'
@@ -41,7 +42,10 @@ onMounted(() => {
   <div class="page with-side">
     <div class="stack">
       <header>
-        <h1>{{ waiting ? t('org.waits', { n: atLeast(waiting) }) : t('org.title') }}</h1>
+        <div class="spread">
+          <h1>{{ waiting ? t('org.waits', { n: atLeast(waiting) }) : t('org.title') }}</h1>
+          <SummonButton data-testid="org-summon" />
+        </div>
         <p class="quiet">
           {{
             [day(now), posts.size === 1 && session.offices[0]?.nodeName, waiting && t('org.order')]
@@ -103,5 +107,11 @@ aside {
 }
 .page :deep(h2) {
   font-size: 0.9375rem;
+}
+@media (min-width: 1200px) {
+  /* The side bar has it. */
+  header .button.summon {
+    display: none;
+  }
 }
 </style>

@@ -5,6 +5,7 @@ import Icon from '@/shared/components/Icon.vue'
 import { useConsultations } from '@/shared/stores/consultations'
 import { useDesk } from '@/shared/stores/desk'
 import { useSession } from '@/shared/stores/session'
+import SummonButton from './SummonButton.vue'
 import { TABS } from './tabs'
 
 /** The tab bar of phones, the rail beside a room, the side bar of wide screens. */
@@ -41,6 +42,7 @@ const tools = computed(() => {
 <template>
   <header>
     <p><img src="/icons/hub.svg" alt="" width="32" height="32" /><strong>{{ $t('app.name') }}</strong></p>
+    <div class="call"><SummonButton data-testid="nav-summon" /></div>
     <nav :aria-label="$t('nav.label')">
       <template v-for="tab in tabs" :key="tab.key">
         <RouterLink
@@ -81,13 +83,14 @@ header {
 }
 p,
 strong,
-.tool {
+.call,
+nav .tool {
   display: none;
 }
 nav {
   display: flex;
 }
-a {
+nav a {
   position: relative;
   flex: 1;
   display: grid;
@@ -99,11 +102,11 @@ a {
   font-size: 0.8125rem;
   line-height: 1.3;
 }
-a[aria-current] {
+nav a[aria-current] {
   color: var(--ink);
   font-weight: 600;
 }
-a:focus-visible {
+nav a:focus-visible {
   outline-offset: -4px;
 }
 b {
@@ -140,14 +143,14 @@ b {
     flex-direction: column;
     gap: 4px;
   }
-  a {
+  nav a {
     flex: none;
     min-height: 52px;
     border-radius: var(--r-s);
     font-size: 0.75rem;
   }
-  a:hover,
-  a[aria-current] {
+  nav a:hover,
+  nav a[aria-current] {
     background: var(--sunken);
   }
 }
@@ -162,10 +165,15 @@ b {
     justify-content: start;
     padding-left: 10px;
   }
+  :not(.rail) > header .call:has(a) {
+    display: grid;
+    height: 2.75rem;
+    margin-bottom: 10px;
+  }
   :not(.rail) > header strong {
     display: block;
   }
-  :not(.rail) > header a {
+  :not(.rail) > header nav a {
     display: flex;
     align-items: center;
     gap: 12px;
