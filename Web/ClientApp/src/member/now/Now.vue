@@ -6,6 +6,7 @@ import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
+import SummonButton from '@/shared/shell/SummonButton.vue'
 import { useConsultations } from '@/shared/stores/consultations'
 import { useLive } from '@/shared/stores/live'
 import { useNowStore } from '@/shared/stores/now'
@@ -31,6 +32,10 @@ const TodayChat = defineAsyncComponent({
   loadingComponent: Loading,
   delay: 0,
 })
+// The worker keeps no officers' pages, so without the network there is no block.
+const FirstDay = defineAsyncComponent(() =>
+  import('@/officer/invite/today').then((it) => it.firstDay()).catch(() => () => null),
+)
 const MOST_RECENT = 3
 const { t, term, day, clock } = useFormat()
 const today = useNow()
@@ -92,13 +97,7 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
       <header class="row">
         <h1>{{ t('now.title') }}</h1>
         <p class="quiet">{{ day(today) }}</p>
-        <RouterLink
-          v-if="session.opens(['operations'])"
-          class="button soft slim summon"
-          to="/summon"
-          data-testid="summon-open"
-          >{{ t('nav.summon') }}</RouterLink
-        >
+        <SummonButton data-testid="summon-open" />
         <div class="tools">
           <RouterLink to="/search" class="icon" :aria-label="t('nav.search')" data-testid="now-search"
             ><Icon name="search"
@@ -114,13 +113,18 @@ onUnmounted(() => document.removeEventListener('visibilitychange', look))
         <Loading v-else as="hall" />
       </template>
       <Sessions v-else :live="view.live" :planned="view.planned" :branch="view.branch" @changed="now.put">
-        <StateBlock
-          class="card"
-          data-testid="now-quiet"
-          :title="t('now.quietTitle')"
-          :text="t('now.quiet')"
-        />
+        <StateBlock class="card" data-testid="now-quiet" :title="t('now.quietTitle')" :text="t('now.quiet')">
+          <RouterLink v-if="session.opens(['operations'])" class="button slim" to="/summon">{{
+            t('now.summonFirst')
+          }}</RouterLink>
+        </StateBlock>
       </Sessions>
+      <FirstDay
+        v-if="view && session.keeps"
+        :key="session.keeps"
+        :node="session.keeps"
+        :primary="!view.live.length && !view.planned.length && !study.week?.pick"
+      />
       <DuesCard v-if="view" today />
       <TodayStudy v-if="view || now.refusal" :primary="!view?.live.length" />
     </div>
@@ -177,6 +181,9 @@ header {
   align-items: baseline;
   gap: 4px 12px;
 }
+.summon {
+  align-self: center;
+}
 .tools {
   align-self: center;
   display: flex;
@@ -189,6 +196,8 @@ header {
 .side > [role='status'] ~ * {
   visibility: hidden;
 }
+/* A hall that is filling up says more than that nothing is planned. */
+.state:has(+ section .seats),
 .list:empty {
   display: none;
 }
@@ -203,7 +212,7 @@ header {
 }
 @media (min-width: 1200px) {
   /* The side bar and this page have them. */
-  .summon,
+  header .button.summon,
   .tools {
     display: none;
   }

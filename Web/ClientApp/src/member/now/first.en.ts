@@ -27,6 +27,7 @@ const words: typeof zh = {
   missed: 'Not attended',
   quietTitle: 'Nothing is planned',
   quiet: 'As soon as a gathering starts, you can take your seat here.',
+  summonFirst: 'Call a gathering',
   summoned: '{kind} called by {who}',
   again: 'Reminder: please enter the gathering',
   ends: 'until about {t}',

@@ -25,6 +25,7 @@ export default {
   missed: '未参加',
   quietTitle: '现在没有安排',
   quiet: '一有闪聚，这里就能入座。',
+  summonFirst: '召集一次闪聚',
   summoned: '{who}召集了{kind}',
   again: '再次提醒：请进入闪聚',
   ends: '约 {t} 结束',

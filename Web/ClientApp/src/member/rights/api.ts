@@ -46,8 +46,13 @@ export const readOffices = (id: string) => get('/api/nodes/{id}/offices', { id }
 export const readDueOffices = () => get('/api/offices/due')
 export const appoint = (id: string, body: Appoint) => post('/api/nodes/{id}/offices', body, { id })
 export const endOffice = (id: string, body: EndOffice) => post('/api/nodes/{id}/offices/end', body, { id })
-export const findMembers = (id: string, q: string, after?: string, sharedPhone?: boolean) =>
-  get('/api/nodes/{id}/members', { id, q, after, sharedPhone })
+export const findMembers = (
+  id: string,
+  q: string,
+  after?: string,
+  sharedPhone?: boolean,
+  notJoined?: boolean,
+) => get('/api/nodes/{id}/members', { id, q, after, sharedPhone, notJoined })
 export const readVotePolicy = (id: string) => get('/api/nodes/{id}/vote-policy', { id })
 export const setVotePolicy = (id: string, body: SetVotePolicy) =>
   post('/api/nodes/{id}/vote-policy', body, { id })

@@ -15,6 +15,7 @@ const { t, term } = useFormat()
 const desk = useDeskNode()
 const words = ref('')
 const sharedPhone = ref(false)
+const notJoined = ref(false)
 const lines = shallowRef<MemberLine[]>()
 const next = ref<string>()
 const busy = ref(false)
@@ -29,6 +30,7 @@ async function load(more = false) {
       words.value.trim(),
       more ? next.value : undefined,
       sharedPhone.value,
+      notJoined.value,
     )
     lines.value = more ? [...(lines.value ?? []), ...page.lines] : page.lines
     next.value = page.next
@@ -67,6 +69,21 @@ watch(desk.node, () => (lines.value = open.value = undefined))
           </div>
           <label class="row">
             <input
+              v-model="notJoined"
+              type="checkbox"
+              :disabled="busy"
+              data-testid="file-not-joined"
+              @change="load()"
+            />
+            {{ t('members.notJoined') }}
+          </label>
+          <p v-if="notJoined && lines?.length">
+            <RouterLink class="link small" :to="`/org/invite?node=${desk.node.value}`">{{
+              t('members.invite')
+            }}</RouterLink>
+          </p>
+          <label class="row">
+            <input
               v-model="sharedPhone"
               type="checkbox"
               :disabled="busy"
@@ -81,7 +98,17 @@ watch(desk.node, () => (lines.value = open.value = undefined))
         <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load()" />
         <StateBlock
           v-else-if="lines && !lines.length"
-          :text="t(sharedPhone && !words ? 'members.noShared' : 'members.nobody')"
+          :text="
+            t(
+              words
+                ? 'members.nobody'
+                : sharedPhone
+                  ? 'members.noShared'
+                  : notJoined
+                    ? 'members.allJoined'
+                    : 'members.nobody',
+            )
+          "
         />
         <section v-else-if="lines" class="card">
           <ul class="list">

@@ -5,6 +5,9 @@ const words: typeof zh = {
   name: 'Name',
   everyone: 'Leave empty for everyone',
   find: 'Find',
+  notJoined: 'Only people who have not joined yet',
+  allJoined: 'Everybody has joined.',
+  invite: 'Invite them',
   shared: 'Only people with a duplicate phone number',
   sharedLine:
     'If two people have the same phone number, neither can use it to sign in or reset a password. Ask them to request a correction.',

@@ -15,6 +15,7 @@ export const BY_HAND = 'hub.by-hand'
 /** 运营官, 财务官 and 宣传官. They are not officers: each post opens its own pages only. */
 export const POSTS = ['operations', 'finance', 'publicist'] as const
 export type Post = (typeof POSTS)[number]
+const KEEPERS = ['secretary', 'deputy', 'organisation']
 
 /** Who is signed in. `unknown` until the hub has answered once. */
 export const useSession = defineStore('session', () => {
@@ -28,6 +29,9 @@ export const useSession = defineStore('session', () => {
   /** Whether an officers' page is open to the member, given the posts that also open it. */
   const opens = (posts: readonly Post[] = []) =>
     isOfficer.value || offices.value.some((it) => posts.some((post) => post === it.role))
+
+  /** The first organisation whose files the member keeps, as its secretary, deputy or organisation officer. */
+  const keeps = computed(() => offices.value.find((it) => KEEPERS.includes(it.role))?.node)
 
   /** Holds a post in the tree; who only leads a virtual branch or life group governs nothing there. */
   const governs = computed(() => me.value?.offices.some((it) => it.node.startsWith('b-')) ?? false)
@@ -94,6 +98,7 @@ export const useSession = defineStore('session', () => {
     isOfficer,
     opens,
     governs,
+    keeps,
     load,
     signIn,
     signOut,

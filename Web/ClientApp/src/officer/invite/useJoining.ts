@@ -1,0 +1,22 @@
+import { onUnmounted, watch } from 'vue'
+import { get } from '@/shared/api/http'
+import { useNotice } from '@/shared/live/useNotice'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** When a whole group chat answers at once, one reading serves many. */
+const GATHER_MS = 500
+
+/** How far an organisation has got, read again as people join or ask. */
+export function useJoining(node: () => string) {
+  const loaded = useLoaded(() => get('/api/nodes/{id}/joining', { id: node() }))
+  let timer: ReturnType<typeof setTimeout> | undefined
+  useNotice(['invitations'], () => {
+    timer ??= setTimeout(() => {
+      timer = undefined
+      void loaded.load()
+    }, GATHER_MS)
+  })
+  watch(node, loaded.load)
+  onUnmounted(() => clearTimeout(timer))
+  return loaded
+}
