@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { get } from '@/shared/api/http'
 import type { DuesRequest, DuesWorklist, MoneyDesk, WrongReceipt } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSession } from '@/shared/stores/session'
 import Loaded from '@/member/dues/Loaded.vue'
 import { receiptNumber, useMoney, yuan } from '@/member/dues/money'
 import { useFigures } from '@/member/dues/useFigures'
@@ -10,10 +11,12 @@ import ConcernRow from '@/member/now/ConcernRow.vue'
 import type { Draft } from '@/officer/funds/entries'
 import EntrySheet from '@/officer/funds/EntrySheet.vue'
 import DecideSheet from './DecideSheet.vue'
+import NoFinanceOfficer from './NoFinanceOfficer.vue'
 import PayerSheet from './PayerSheet.vue'
 
 const props = defineProps<{ desk: MoneyDesk }>()
 const { t, date, amount } = useMoney()
+const session = useSession()
 const work = useFigures(async () => (await get('/api/nodes/{id}/dues', { id: props.desk.id })).worklist)
 const request = ref<DuesRequest>()
 const wrong = ref<WrongReceipt>()
@@ -26,7 +29,9 @@ const paymentLine = (it: { channel: string; id: string }, at: number | string) =
 
 <template>
   <Loaded v-slot="{ data }" :figures="work" timed>
-    <StateBlock v-if="isEmpty(data)" class="card" :title="t('funds.nothing')" />
+    <StateBlock v-if="isEmpty(data)" class="card" :title="t('funds.nothing')">
+      <NoFinanceOfficer v-if="desk.id === session.keeps && session.me?.operator" :id="desk.id" />
+    </StateBlock>
     <ul v-else class="card list" data-testid="dues-worklist">
       <ConcernRow
         v-for="it in data.requests"

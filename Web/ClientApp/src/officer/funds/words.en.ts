@@ -8,6 +8,8 @@ export default {
   openLine:
     'Nobody owes anything for earlier months. Enter the opening balances in yuan; they cannot be changed later.',
   nothing: 'Nothing to do',
+  noFinance: 'A finance officer sets the bases for dues, and there is none here yet.',
+  appointFinance: 'Appoint one',
   empty: 'Nothing here',
   handle: 'Open',
   previous: 'Previous',

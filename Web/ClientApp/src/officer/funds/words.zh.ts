@@ -6,6 +6,8 @@ export default {
   open: '建账',
   openLine: '起始月份之前的党费不再追缴。请填写期初余额（元），建账后不能修改。',
   nothing: '没有待办',
+  noFinance: '党费基数由财务核定，这里还没有财务。',
+  appointFinance: '任命财务',
   empty: '没有记录',
   handle: '办理',
   previous: '上一页',

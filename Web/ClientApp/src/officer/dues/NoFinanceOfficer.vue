@@ -1,0 +1,17 @@
+<script setup lang="ts">
+import { readOffices } from '@/member/rights/api'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** The first step towards dues in a new hub: only a finance officer sets the bases. */
+const props = defineProps<{ id: string }>()
+const { data } = useLoaded(() => readOffices(props.id))
+</script>
+
+<template>
+  <template v-if="data?.may.includes('finance') && !data.running.some((it) => it.role === 'finance')">
+    <p class="quiet">{{ $t('funds.noFinance') }}</p>
+    <RouterLink class="button slim" :to="`/org/offices?node=${id}`">{{
+      $t('funds.appointFinance')
+    }}</RouterLink>
+  </template>
+</template>
