@@ -220,7 +220,10 @@ public sealed class DeclarationService(
         (region is null ? null : await database.First<string>($"""
             select id from node where region = {region} and kind = 'Committee' and dissolved_at is null order by length(path), path limit 1
             """))
-        ?? await database.First<string>($"select id from node where parent is null and kind = 'Committee' and dissolved_at is null order by path limit 1");
+        ?? await database.First<string>($"""
+            select id from node where parent is null and substr(path, 1, 3) = '/b-' and dissolved_at is null
+            order by case kind when 'Committee' then 0 else 1 end, path limit 1
+            """);
 
     private static Changes Settle(
         Actor by, Declaration declaration, DeclarationState state, string answer, DateTimeOffset now, string? accepted, string? branch)

@@ -74,6 +74,15 @@ public sealed class SetupTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_branch_on_its_own_takes_declarations()
+    {
+        await NameAsync("华兴机械党支部", "branch");
+
+        var declared = new { receipt = "0123456789ABCDEFGHJK", name = "赵新", category = "applicant", place = "东湖街道", employer = "", note = "" };
+        (await _browser.SendAsync("/api/declarations", declared)).Expect(HttpStatusCode.NoContent);
+    }
+
+    [Fact]
     public async Task The_first_secretarys_slips_lock_no_dues_of_the_first_roster()
     {
         var root = await NameAsync("华兴机械党支部", "branch");
