@@ -8,6 +8,8 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Api;
 using Web.Api.Views;
+using Web.Data;
+using Web.Import;
 using Web.Live.Wire;
 using Web.SignIn;
 
@@ -26,6 +28,8 @@ public sealed class SetupRoutes : IRoutes
         var linked = api.MapGroup("/setup").AllowAnonymous().AddEndpointFilter(Guard);
         linked.MapGet("/progress", async (SetupService setup) => Answers.Ok(await ProgressAsync(setup)));
         linked.MapPost("/organisation", Name);
+        linked.MapPost("/roster/check", Check).TakesTable().Produces<ImportLine>(contentType: ImportRoutes.Lines);
+        linked.MapPost("/roster", Import).TakesTable().Produces<ImportLine>(contentType: ImportRoutes.Lines);
         linked.MapGet("/candidates", async (string? q, SetupService setup) =>
             Answers.Ok(new FirstCandidatesView(await setup.Candidates(Shape.Short(q)))));
         linked.MapPost("/secretary", Finish);
@@ -38,6 +42,16 @@ public sealed class SetupRoutes : IRoutes
 
     private static async Task<Answer<SetupView>> Name(NameOrganisation asked, SetupService setup) =>
         await setup.Name(asked) is { } refusal ? refusal : await ProgressAsync(setup);
+
+    private static Task<IResult> Check(HttpContext context, SetupService setup) =>
+        IntoRootAsync(setup, by => ImportRoutes.CheckAsync(context, by));
+
+    private static Task<IResult> Import(
+        HttpContext context, SetupService setup, string? requestId = null, string? hash = null, string? tree = null) =>
+        IntoRootAsync(setup, by => ImportRoutes.ImportAsync(context, by, requestId, hash, tree));
+
+    private static async Task<IResult> IntoRootAsync(SetupService setup, Func<Importer, Task<IResult>> work) =>
+        await setup.Root() is { } root ? await work(new Importer(Officer: null, root.Id)) : Answers.Refused(Rulebook.Invalid);
 
     private static async Task<Answer<MeView>> Finish(
         FirstSecretaryRequest asked, HttpContext context, SetupService setup, MemberQueries members, FirstPasswords passwords,

@@ -63,7 +63,11 @@ function answer(claims: ClaimLine[], confirm: boolean) {
           </p>
           <p class="small quiet">
             {{
-              [t('invite.claims.digits', { digits: it.digits }), it.branch !== name && it.branch, dayClock(it.at)]
+              [
+                t('invite.claims.digits', { digits: it.digits }),
+                it.branch !== name && it.branch,
+                dayClock(it.at),
+              ]
                 .filter(Boolean)
                 .join(' · ')
             }}

@@ -54,7 +54,13 @@ watch(node, () => route.name === 'org-invite' && invitees.load())
     <Loading v-else-if="joining?.turnout.node !== node || invitees.data.value?.node !== node" :rows="8" />
     <template v-else>
       <AddressNote :address="joining.address" />
-      <ClaimList v-if="joining.claims.length" :node="node" :name="joining.turnout.name" :claims="joining.claims" @changed="retry" />
+      <ClaimList
+        v-if="joining.claims.length"
+        :node="node"
+        :name="joining.turnout.name"
+        :claims="joining.claims"
+        @changed="retry"
+      />
       <section class="card stack">
         <h2>{{ t('invite.group.title') }}</h2>
         <p class="quiet">{{ t('invite.group.line') }}</p>

@@ -10,6 +10,7 @@ import Seats from '@/shared/components/Seats.vue'
 import { digitsOf, spaced } from '@/shared/format/number'
 import { usePrefs } from '@/shared/stores/prefs'
 import { useSession } from '@/shared/stores/session'
+import NotSetUp from './NotSetUp.vue'
 import Providers from './Providers.vue'
 import { ownPath } from './ownPath'
 
@@ -81,6 +82,7 @@ onUnmounted(() => clearInterval(timer))
     </section>
     <form @submit.prevent="submit">
       <h1>{{ $t('signIn.title') }}</h1>
+      <NotSetUp />
       <p v-if="route.query.from || route.query.failed" role="status" data-testid="sign-in-outside">
         {{ $t(route.query.from ? 'signIn.once' : 'signIn.failed') }}
       </p>

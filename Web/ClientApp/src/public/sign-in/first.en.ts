@@ -3,6 +3,9 @@ import type zh from './first.zh'
 const words: typeof zh = {
   title: 'Sign in',
   lead: 'A seat is kept for you',
+  empty: 'This hub is not set up, so nobody can sign in yet',
+  emptyLine:
+    'The set-up link is in the window where the hub was started, or in its log. A restart prints a new one.',
   number: 'Phone or registration number',
   numberShort: ', 1 digit to go | , {n} digits to go',
   numberWhole: 'A phone number has 11 digits, a registration number 19',

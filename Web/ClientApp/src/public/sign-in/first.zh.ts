@@ -1,6 +1,8 @@
 export default {
   title: '登录',
   lead: '给你留了座位',
+  empty: '这里还没有设置，暂时没有人能登录',
+  emptyLine: '设置链接显示在启动闪聚的那个窗口里，或服务的日志里。找不到的话，重新启动一次，会显示新的链接。',
   number: '手机号或登记号码',
   numberShort: '，还差 {n} 位',
   numberWhole: '手机号有 11 位，登记号码有 19 位',

@@ -90,8 +90,14 @@ function read(path: string): Promise<unknown> {
   }).finally(() => waitingReads.delete(send))
 }
 
-async function call(method: string, path: string, body?: unknown): Promise<unknown> {
-  const headers: Record<string, string> = { Accept: 'application/json' }
+/** Without the types, for the few routes that take headers of their own. */
+export async function call(
+  method: string,
+  path: string,
+  body?: unknown,
+  own?: Record<string, string>,
+): Promise<unknown> {
+  const headers: Record<string, string> = { Accept: 'application/json', ...own }
   if (method !== 'GET') headers['X-Hub-Client'] = '1'
   const isFile = body instanceof Blob || body instanceof FormData
   if (body !== undefined && !isFile) headers['Content-Type'] = 'application/json'

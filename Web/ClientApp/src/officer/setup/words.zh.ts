@@ -1,0 +1,31 @@
+export default {
+  title: '设置闪聚',
+  organisation: {
+    title: '先写下组织的名称',
+    line: '一共三步，大约十分钟。请准备好现有的党员名册。',
+    name: '组织名称',
+    example: '例如：华兴机械党支部',
+    kind: '这是',
+    branch: '一个支部',
+    committee: '党委，下设支部',
+    branchLine: '名册上的同志都在这个支部。支部有自己的党费账，从本月记起。',
+    committeeLine: '名册里写到的支部，会建在这个党委下面。',
+  },
+  roster: {
+    title: '放入党员名册',
+    line: '{name}现有的表格就行，不用改格式。核对以后才会导入。',
+    rename: '修改组织名称',
+    skip: '不再导入，去选书记',
+  },
+  secretary: {
+    title: '请书记设一个密码',
+    line: '{name}，名册上已有 {n} 位同志。书记先登录，再邀请大家。',
+    find: '谁是书记？可以按姓名查找',
+    nobody: '没有找到。书记须是组织关系在这里的正式党员。',
+    choose: '请先选一位书记。',
+    change: '更改',
+    instead: '名册上写的书记是{name}，将改由你选的这位担任。',
+    submit: '登录并邀请大家',
+    more: '再导入一些人',
+  },
+}
