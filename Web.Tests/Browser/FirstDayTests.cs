@@ -1,0 +1,250 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using Web.Exports;
+using Web.Tests.Commands;
+using Web.Tests.Support;
+using static Microsoft.Playwright.Assertions;
+
+namespace Web.Tests.Browser;
+
+/// <summary>
+/// From an empty folder and an office's own workbook to signed minutes, with the program's <c>run</c> and nothing else.
+/// Each press of the secretary's counts as a click, and so does each field that they type in.
+/// </summary>
+[Trait("Category", "Browser")]
+public sealed partial class FirstDayTests : IAsyncLifetime
+{
+    private const int ClicksMost = 25;
+    private const string Password = "lantern walnut harbour 47";
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly List<string> _faults = [];
+    private string? _postgres;
+    private HubProcess? _hub;
+    private string _origin = "";
+    private int _clicks;
+
+    public async Task InitializeAsync() => _postgres = await TestDatabase.CreateAsync();
+
+    public async Task DisposeAsync()
+    {
+        await StopAsync();
+        await TestDatabase.DropAsync(_postgres);
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task A_branch_goes_from_an_empty_folder_to_signed_minutes_in_25_clicks()
+    {
+        var link = await RunAsync();
+        await using var secretary = await VisitAsync("founder", phone: false);
+        await secretary.Page.GotoAsync("/");
+        await secretary.At("not-set-up").WaitForAsync();
+
+        await NameAsync(secretary, link, "青禾党支部");
+        await ImportAsync(secretary, Path.Combine(Repository.Root(), "Web.Tests", "Import", "Files", "02-roster-branch-list.xlsx"));
+        // This roster names no secretary.
+        await PressAsync(secretary.At("setup-candidate").Filter(new LocatorFilterOptions { HasText = "林望舒" }));
+        await SignInAsync(secretary, people: "3");
+
+        await InviteAndMeetAsync(secretary, slips: 2, bySlip: "欧阳知秋", byCode: ("沈砚", "139 0001 0003"), expected: 3);
+    }
+
+    [Fact]
+    public async Task So_does_a_committee_with_2000_people_in_40_sheets_whose_hub_restarts_on_the_way()
+    {
+        await using (var early = await VisitAsync("interrupted", phone: false, link: await RunAsync()))
+        {
+            await NameAsync(early, early.Page.Url, "远山集团党委");
+        }
+
+        await StopAsync();
+        await using var secretary = await VisitAsync("committee", phone: false, link: await RunAsync());
+        await ImportAsync(secretary, WriteCommittee());
+        await Expect(secretary.At("setup-chosen")).ToContainTextAsync(NameOf(1));
+        await SignInAsync(secretary, people: "2,000");
+        await Expect(secretary.At("invite-below").GetByRole(AriaRole.Link)).ToHaveCountAsync(40);
+
+        // The slips are those of the branches' secretaries.
+        await InviteAndMeetAsync(secretary, slips: 40, bySlip: NameOf(50), byCode: (NameOf(1_234), PhoneOf(1_234)), expected: 2_000);
+    }
+
+    private static string NameOf(int nth) => $"{"赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦许何"[nth % 20]}{"春夏秋冬山川江海云林"[nth / 20 % 10]}{"安宁康平明亮远航文武"[nth / 200]}";
+
+    private static string PhoneOf(int nth) => $"{13_900_030_000 + nth}";
+
+    private string WriteCommittee()
+    {
+        var path = _folder["党员花名册.xlsx"];
+        using var file = File.Create(path);
+        using var book = new WorkbookWriter(file, "第1党支部");
+        foreach (var branch in Enumerable.Range(0, 40))
+        {
+            if (branch > 0)
+            {
+                book.Sheet($"第{branch + 1}党支部");
+            }
+
+            book.Row(["序号", "姓名", "党内职务", "入党时间", "联系电话"]);
+            foreach (var nth in Enumerable.Range(branch * 50, 50))
+            {
+                book.Row([$"{(nth % 50) + 1}", NameOf(nth), nth == 1 ? "党委书记" : nth % 50 == 0 ? "支部书记" : "", "2011.06", PhoneOf(nth)]);
+            }
+        }
+
+        return path;
+    }
+
+    private async Task NameAsync(Visitor secretary, string link, string name)
+    {
+        await secretary.Page.GotoAsync(link);
+        await TypeAsync(secretary.At("setup-name"), name);
+        await LookAsync(secretary, "setup-organisation");
+        await PressAsync(secretary.At("setup-next"));
+        await secretary.At("setup-roster").WaitForAsync();
+    }
+
+    private async Task ImportAsync(Visitor secretary, string file)
+    {
+        _clicks++;
+        await secretary.At("import-file").SetInputFilesAsync(file);
+        await secretary.At("import-confirm").WaitForAsync();
+        await LookAsync(secretary, "setup-roster");
+        await PressAsync(secretary.At("import-confirm"));
+        await secretary.At("setup-finish").WaitForAsync();
+    }
+
+    private async Task SignInAsync(Visitor secretary, string people)
+    {
+        await TypeAsync(secretary.At("first-password"), Password);
+        await LookAsync(secretary, "setup-secretary");
+        await PressAsync(secretary.At("setup-finish"));
+        await secretary.At("address-local").WaitForAsync();
+        await Expect(secretary.At("invite-turnout")).ToContainTextAsync(secretary.Says($"1/{people}", $"1 of {people}"));
+        await LookAsync(secretary, "invite");
+    }
+
+    private async Task InviteAndMeetAsync(Visitor secretary, int slips, string bySlip, (string Name, string Phone) byCode, int expected)
+    {
+        await PressAsync(secretary.At("invite-group"));
+        var group = await secretary.At("qr").GetAttributeAsync("data-address");
+        await PressAsync(secretary.At("group-close"));
+        await PressAsync(secretary.At("slips-print"));
+        await Expect(secretary.At("slip")).ToHaveCountAsync(slips);
+        var slip = secretary.At("slip").Filter(new LocatorFilterOptions { HasText = bySlip }).GetByTestId("qr");
+        await using var first = await VisitAsync("slip", phone: true, await slip.GetAttributeAsync("data-address"));
+        await PressAsync(secretary.At("invite-finish"));
+
+        await first.At("first-password").FillAsync(Password);
+        await Expect(first.Page.Locator("input")).ToHaveCountAsync(1);
+        await LookAsync(first, "join");
+        await first.At("join-submit").ClickAsync();
+        await first.At("now-quiet").WaitForAsync();
+
+        await using var second = await VisitAsync("group", phone: true, group);
+        await second.At("claim-name").FillAsync(byCode.Name);
+        await second.At("claim-phone").FillAsync(byCode.Phone);
+        await second.At("first-password").FillAsync(Password);
+        await LookAsync(second, "claim");
+        await second.At("claim-submit").ClickAsync();
+        await Expect(secretary.At("first-day")).ToContainTextAsync(byCode.Name);
+        await LookAsync(secretary, "first-day");
+        await PressAsync(secretary.At("first-day-confirm"));
+        await second.At("now-quiet").WaitForAsync();
+
+        await MeetAsync(secretary, [first, second], expected);
+        Assert.InRange(_clicks, 1, ClicksMost);
+        Assert.True(_faults.Count == 0, string.Join("\n", _faults));
+    }
+
+    private async Task MeetAsync(Visitor secretary, Visitor[] members, int expected)
+    {
+        await PressAsync(secretary.At("nav-summon"));
+        await PressAsync(secretary.At("summon-quick"));
+        if (expected >= 100)
+        {
+            await PressAsync(secretary.At("ask-confirm"));
+        }
+
+        await Expect(secretary.Page).ToHaveURLAsync(Gathering());
+        if (secretary.Page.Url.Contains("/room/", StringComparison.Ordinal))
+        {
+            await PressAsync(secretary.Page.Locator("main a[href^='/console/']"));
+        }
+
+        await PressAsync(secretary.At("poll-make"));
+        await TypeAsync(secretary.At("poll-title"), "下次学习安排在哪天");
+        await TypeAsync(secretary.At("poll-option-text").Nth(0), "周三");
+        await TypeAsync(secretary.At("poll-option-text").Nth(1), "周五");
+        await PressAsync(secretary.At("poll-open-now"));
+        foreach (var member in members)
+        {
+            await member.At("now-live-enter").ClickAsync();
+            await member.At("poll-option").First.CheckAsync();
+            await member.At("poll-vote").ClickAsync();
+            await member.At("poll-voted").WaitForAsync();
+        }
+
+        await Expect(secretary.At("console-present")).ToContainTextAsync("3");
+        await Expect(secretary.At("console-expected")).ToContainTextAsync($"{expected:N0}");
+        await PressAsync(secretary.At("console-close"));
+        await PressAsync(secretary.At("ask-confirm"));
+        await PressAsync(secretary.At("minutes-sign"));
+        await PressAsync(secretary.At("ask-confirm"));
+        await secretary.At("minutes-amend").WaitForAsync();
+        await Expect(secretary.At("minutes-text").First).ToContainTextAsync("下次学习安排在哪天");
+    }
+
+    /// <summary>These screens exist only on the first day, so no other test has them before it.</summary>
+    private async Task LookAsync(Visitor visitor, string screen)
+    {
+        var window = visitor.Page.ViewportSize!;
+        _faults.AddRange(await Look.EverywhereAsync(visitor, screen));
+        await visitor.Page.SetViewportSizeAsync(window.Width, window.Height);
+        await visitor.CheckAccessAsync(screen, contrast: false);
+    }
+
+    private Task PressAsync(ILocator what)
+    {
+        _clicks++;
+        return what.ClickAsync();
+    }
+
+    private Task TypeAsync(ILocator field, string text)
+    {
+        _clicks++;
+        return field.FillAsync(text);
+    }
+
+    private async Task<Visitor> VisitAsync(string name, bool phone, string? link = null)
+    {
+        var visitor = await DemoHub.VisitAsync(_origin, name, phone, english: TestDatabase.OnPostgres);
+        if (link is not null)
+        {
+            await visitor.Page.GotoAsync(link);
+        }
+
+        return visitor;
+    }
+
+    /// <summary>Starts the hub and answers the link that it prints.</summary>
+    private async Task<string> RunAsync()
+    {
+        _hub = HubProcess.Start(TestDatabase.Settings(_postgres), "run", "--port", "0", "--data", _folder["data"]);
+        _origin = (await _hub.ReadLineAsync())!["listening on ".Length..];
+        Assert.Contains("not set up", await _hub.ReadLineAsync(), StringComparison.Ordinal);
+        return (await _hub.ReadLineAsync())!.Trim();
+    }
+
+    private async Task StopAsync()
+    {
+        if (_hub is not null)
+        {
+            await _hub.DisposeAsync();
+            _hub = null;
+        }
+    }
+
+    [GeneratedRegex("/(room|console)/g-")]
+    private static partial Regex Gathering();
+}
