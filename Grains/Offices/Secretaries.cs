@@ -39,9 +39,9 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
         return changes.Refusal ?? (await journal.AppendAsync(changes.Facts("hub", null, now)) == Commit.Done ? null : Rulebook.Overtaken);
     }
 
-    /// <summary>The name of the root where it has people, and nobody who could appoint or invite them.</summary>
-    public static Task<string?> Leaderless(HubDatabase database, DateTimeOffset now) => database.First<string>($"""
-        select n.name from node n where n.parent is null and substr(n.path, 1, 3) = '/b-' and exists (select 1 from member)
+    /// <summary>The root, where it has nobody who could appoint or invite others.</summary>
+    public static Task<NodeRow?> Leaderless(HubDatabase database, DateTimeOffset now) => database.First<NodeRow>($"""
+        select n.id, n.parent, n.kind, n.name, n.path from node n where n.parent is null and substr(n.path, 1, 3) = '/b-'
             and not exists (
                 select 1 from office o where o.node = n.id and o.role in ('Secretary', 'Deputy', 'Organisation')
                     and o.ended_at is null and (o.until is null or o.until > {now}))

@@ -30,6 +30,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         if (request.DryRun)
         {
             output.WriteLine($"checked ({file.Form}), nothing changed: {Counts(plan, verdict)}");
+            await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
             return ExitCode.Done;
         }
         using var progress = ImportProgress.Start(error);
@@ -42,6 +43,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             output.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"imported ({file.Form}) in {clock.Elapsed.TotalSeconds:F1} s: {Counts(plan, verdict)}"));
             output.WriteLine($"first sign-in codes: {codes.Path}");
+            await InChargeWarning.ShowAsync(database, plan, error, request.Chinese);
         }
         return ExitCode.Done;
     }

@@ -78,7 +78,8 @@ public sealed class SetupTests : IAsyncLifetime
     {
         await NameAsync("华兴机械党支部", "branch");
 
-        var declared = new { receipt = "0123456789ABCDEFGHJK", name = "赵新", category = "applicant", place = "东湖街道", employer = "", note = "" };
+        var declared =
+            new { receipt = "0123456789ABCDEFGHJK", name = "赵新", category = "applicant", place = "东湖街道", employer = "", note = "" };
         (await _browser.SendAsync("/api/declarations", declared)).Expect(HttpStatusCode.NoContent);
     }
 
@@ -134,8 +135,10 @@ public sealed class SetupTests : IAsyncLifetime
     [Fact]
     public async Task An_import_without_a_secretary_warns_and_a_command_appoints_one()
     {
-        await _hub.Services.GetRequiredService<RosterWriter>().ImportAsync(
-            new RosterPlan([new RosterNode("b-1", null, NodeKind.Branch, "一支部", "/b-1/")], [], []));
+        var plan = new RosterPlan([new RosterNode("b-1", null, NodeKind.Branch, "一支部", "/b-1/")], [], []);
+        Assert.Contains("一支部", await WarningAsync(plan), StringComparison.Ordinal);
+        Assert.Empty(await WarningAsync(plan with { Offices = [new RosterOffice("m-a", Role.Deputy, "b-1")] }));
+        await _hub.Services.GetRequiredService<RosterWriter>().ImportAsync(plan);
         await AddAsync("b-1", named: false);
         Assert.False(await Links.Admits(_link));
         Assert.Contains("hub appoint", await WarningAsync(), StringComparison.Ordinal);
@@ -171,10 +174,10 @@ public sealed class SetupTests : IAsyncLifetime
             Headers = { { SetupRoutes.Header, _link } },
         });
 
-    private async Task<string> WarningAsync()
+    private async Task<string> WarningAsync(RosterPlan? plan = null)
     {
         await using var error = new StringWriter();
-        await InChargeWarning.ShowAsync(Database, error, chinese: false);
+        await InChargeWarning.ShowAsync(Database, plan ?? new RosterPlan([], [], []), error, chinese: false);
         return error.ToString();
     }
 
