@@ -109,7 +109,12 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         _clicks++;
         await secretary.At("import-file").SetInputFilesAsync(file);
         await secretary.At("import-confirm").WaitForAsync();
-        await LookAsync(secretary, "setup-roster");
+        // A sheet's columns scroll inside their box, as in a spreadsheet. The page around them must not.
+        var window = secretary.Page.ViewportSize!;
+        await secretary.Page.SetViewportSizeAsync(360, 740);
+        await secretary.ShootAsync("setup-roster");
+        await secretary.Page.SetViewportSizeAsync(window.Width, window.Height);
+        await secretary.CheckAccessAsync("setup-roster");
         await PressAsync(secretary.At("import-confirm"));
         await secretary.At("setup-finish").WaitForAsync();
     }
