@@ -73,7 +73,7 @@ internal sealed class WorkbookTables : IDisposable
     private List<Table> Read()
     {
         var name = Links("").Values.FirstOrDefault(static link => link.Type == "officeDocument").Part ?? "";
-        if (!_parts.ContainsKey(name) || name.StartsWith("word/", StringComparison.Ordinal) || name.EndsWith(".bin", StringComparison.Ordinal))
+        if (!_parts.TryGetValue(name, out var book) || name.StartsWith("word/", StringComparison.Ordinal) || name.EndsWith(".bin", StringComparison.Ordinal))
         {
             throw name.StartsWith("word/", StringComparison.Ordinal) ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
                 : name.EndsWith(".bin", StringComparison.Ordinal) ? TableException.Other(" XLSB 文件", "an XLSB file")
@@ -83,7 +83,7 @@ internal sealed class WorkbookTables : IDisposable
 
         var links = Links(name);
         var shared = Of("sharedStrings") is { } texts ? Shared(texts) : [];
-        var (sheets, from1904) = Sheets(_parts[name]);
+        var (sheets, from1904) = Sheets(book);
         var styles = Of("styles") is { } formats ? Styles(formats) : [];
         var tables = new List<Table>();
         var (size, packed) = (0L, 0L);
