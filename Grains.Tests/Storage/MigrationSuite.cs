@@ -78,7 +78,7 @@ public abstract class MigrationSuite(DatabaseFixture fixture)
     public async Task A_step_that_fails_leaves_the_schema_as_it_was()
     {
         var before = await AppliedAsync();
-        var bad = new Migration(99, "0099_bad", "create table half (id bigint); insert into no_such_table values (1)", null, null);
+        var bad = new Migration(Migration.All.Count + 1, "9999_bad", "create table half (id bigint); insert into no_such_table values (1)", null, null);
 
         await Assert.ThrowsAnyAsync<System.Data.Common.DbException>(
             () => Migrator.RunAsync(fixture.Database, [.. Migration.All, bad], Scene.None));
