@@ -124,7 +124,7 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             return null;
         }
 
-        var name = RosterWords.ToName(OnProbation().Replace(cell, ""));
+        var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation().Replace(cell, "") : cell);
         Add(name is null ? RosterProblem.Name(row.Line) : null);
         return name;
     }
@@ -141,13 +141,13 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     private string? Phone(TableRecord row, string? name)
     {
         var cell = row.Plain(RosterColumn.Phone);
-        if (cell.Length == 0 || RosterWords.ToPhone(cell) is not null)
+        if (cell.Length == 0)
         {
-            return RosterWords.ToPhone(cell);
+            return null;
         }
 
-        // The column has the format of an amount.
-        if (RosterWords.ToPhone(Decimals().Replace(cell, "")) is { } whole)
+        // The column may have the format of an amount.
+        if ((RosterWords.ToPhone(cell) ?? RosterWords.ToPhone(Decimals().Replace(cell, ""))) is { } whole)
         {
             return whole;
         }

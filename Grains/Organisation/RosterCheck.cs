@@ -44,6 +44,12 @@ public static class RosterCheck
         return Run(file, book, options, told);
     }
 
+    /// <summary>The verdict on a file that has too many lines, which needs no book; null for any other.</summary>
+    public static RosterVerdict? TooLong(TableFile file, TableChoices choices) =>
+        file.Tables.Sum(static it => (long)it.Count) > RosterColumn.Roster.RowsMost
+        && new TableReading(file, RosterColumn.Roster, choices) is { Problems: [{ Kind: "too-many" }] } reading
+            ? new RosterVerdict(null, reading.Problems, 0, 0, reading.Preview()) : null;
+
     /// <param name="told">Told the share of the file that is read, 0–1.</param>
     public static RosterVerdict Run(TableFile file, RosterBook book, RosterOptions options, Action<double>? told = null)
     {

@@ -53,7 +53,8 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
         RosterPlan plan, RosterAct act, IProgress<RosterProgress>? progress = null, CancellationToken cancellation = default)
     {
         var now = time.GetUtcNow().Ms();
-        var credentials = plan.Members.Where(member => member.CredentialHash is not null).ToList();
+        // Ids are random. In their order, rows that are found by them alone are appended to an index instead of scattered over it.
+        var credentials = plan.Members.Where(static it => it.CredentialHash is not null).OrderBy(static it => it.Id, StringComparer.Ordinal).ToList();
         var declared = plan.Enterprises.SelectMany(static one => one.Declared, static (one, member) => (Enterprise: one.Id, Member: member)).ToList();
         var total = plan.Nodes.Count + plan.Members.Count + credentials.Count + plan.Offices.Count + plan.Enterprises.Count + declared.Count;
         var officer = act.Actor == RosterAct.Hub.Actor ? null : act.Actor;
@@ -84,7 +85,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                         member.Phone, member.Joined?.Text(), member.Node, now, member.StaffNumber, member.StaffNumber is null ? null : officer, member.StaffNumber is null ? null : now,
                         member.Department,
                     ]);
-                    await Write("", Memberships, plan.Members, member => [member.Id, member.Node, now]);
+                    await Write("", Memberships, [.. plan.Members.OrderBy(static it => it.Id, StringComparer.Ordinal)], member => [member.Id, member.Node, now]);
                     await Write("credentials", Credentials, credentials, member => [member.Id, member.CredentialHash, member.MustChange.Bit(), 0L]);
                     string[] coded = officer is null ? [] : [.. credentials.Select(static member => member.Id)];
                     await DuesLock.AfterNewCodes(database, transaction, coded, act.Actor, time.GetUtcNow());

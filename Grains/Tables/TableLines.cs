@@ -12,10 +12,10 @@ internal static partial class TableLines
     public static LineKind? KindOf(TableRow row, TableHeadings headings, LineKind? above)
     {
         var (first, filled) = (-1, 0);
-        for (var column = 0; column < row.Cells.Length; column++)
+        for (var column = 0; column < row.Cells.Length && filled < 2; column++)
         {
             if (!string.IsNullOrWhiteSpace(row.Cells[column]) && !row.Merged.Has(column) && !IsSerial(row, column, headings)
-                && !(row.Cells[column].Length <= 4 && TableText.IsNothing(TableText.Tidy(row.Cells[column]))))
+                && !(row.Cells[column].Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(row.Cells[column]))))
             {
                 (first, filled) = (first < 0 ? column : first, filled + 1);
             }
@@ -29,7 +29,7 @@ internal static partial class TableLines
         var key = headings.ColumnOf(headings.Shape!.Key);
         var label = TableText.Squeeze(TableText.Shorten(row[first], LabelMost));
         var hasKey = !string.IsNullOrWhiteSpace(row[key]);
-        if (Total().IsMatch(label) || (first < key && row[key].Length <= LabelMost && Total().IsMatch(TableText.Squeeze(row[key]))))
+        if (IsTotal(label) || (first < key && IsTotal(row[key])))
         {
             return LineKind.Total;
         }
@@ -72,6 +72,9 @@ internal static partial class TableLines
             : HasValues(row, headings) && Number().IsMatch(label) ? null
             : LineKind.Unfilled;
     }
+
+    private static bool IsTotal(string cell) =>
+        cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total().IsMatch(TableText.Squeeze(cell));
 
     private static bool HasValues(TableRow row, TableHeadings headings) => row.Cells.Index().Any(it =>
         !row.Merged.Has(it.Index) && headings.FieldOf(it.Index) is not null && !TableText.IsNothing(TableText.Tidy(it.Item)));

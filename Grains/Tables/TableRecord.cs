@@ -10,7 +10,8 @@ public sealed class TableRecord(TableSheet sheet, TableRow row)
     public int Line => row.Line;
 
     /// <summary>Names and prose, as they were written.</summary>
-    public string Text(TableField field) => Plain(field).Length == 0 ? "" : TableText.AsWritten(Raw(field));
+    public string Text(TableField field) => Raw(field) is { Length: > 0 } raw && TableText.AsWritten(raw) is var written
+        && !(written.Length <= TableText.NothingMost && TableText.IsNothing(TableText.Tidy(written))) ? written : "";
 
     /// <summary>Words and numbers, tidied.</summary>
     public string Plain(TableField field) =>

@@ -7,6 +7,9 @@ namespace Grains.Tables;
 /// <summary>Bytes and characters as office software leaves them: encodings, full-width forms, invisible signs.</summary>
 public static class TableText
 {
+    /// <summary>Characters of the longest way to write that a cell is empty.</summary>
+    internal const int NothingMost = 4;
+
     /// <summary>Spaces of every width, and marks of direction that enclose nothing at the end of a cell.</summary>
     private static readonly char[] Blank =
         [' ', '\t', '\r', '\n', '\u001A', '\u3000', '\u00A0', '\u2002', '\u2003', '\u202F', '\u202E'];
@@ -64,7 +67,8 @@ public static class TableText
     public static string Squeeze(string cell) => Tidy(cell).Replace(" ", "", StringComparison.Ordinal);
 
     /// <summary>True for a tidied cell that is empty or says so: 无, —, /.</summary>
-    public static bool IsNothing(string tidy) => tidy.Length <= 4 && (!tidy.AsSpan().ContainsAnyExcept(Dashes) || Nothing.Contains(tidy));
+    public static bool IsNothing(string tidy) =>
+        tidy.Length <= NothingMost && (!tidy.AsSpan().ContainsAnyExcept(Dashes) || Nothing.Contains(tidy));
 
     /// <summary>Digits and signs of a number or phone: every blank and hyphen taken out.</summary>
     public static string Compact(string tidy) =>

@@ -18,6 +18,10 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         var clock = Stopwatch.StartNew();
         using var stream = OpenFile();
         using var file = Read(stream);
+        if (RosterCheck.TooLong(file, request.Choices) is { } refused)
+        {
+            return Refuse(refused);
+        }
         var folder = DataOptions.Writable(request.Data);
         await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(folder, request.Database), cancellation);
         var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);

@@ -140,6 +140,11 @@ public sealed class ImportDesk(
 
     private async Task<RosterVerdict> JudgeAsync(ImportOrder order, TableFile file, ImportLines lines, CancellationToken cancellation)
     {
+        if (RosterCheck.TooLong(file, order.Choices) is { } refused)
+        {
+            return refused;
+        }
+
         var book = await books.ReadAsync(cancellation);
         var options = RosterOptions.Now(order.Region) with { By = order.Actor, Choices = order.Choices };
         return RosterCheck.Run(file, book, options, share =>

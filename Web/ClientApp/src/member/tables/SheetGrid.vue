@@ -63,8 +63,8 @@ const enter = (event: KeyboardEvent) => event.isComposing || (event.target as HT
           </th>
           <td v-for="(it, nth) in sheet.columns" :key="it.column" :class="{ off: !it.field }">
             <input
-              :value.attr="row.cells[it.column] ?? ''"
               :key="row.cells[it.column]"
+              :value.attr="row.cells[it.column] ?? ''"
               :class="{ wrong: wrong.has(`${row.line}:${it.column}`) }"
               :style="{ minWidth: `${widths[nth]! + 3}ch` }"
               :aria-label="`${t('tables.line', { n: row.line })} ${heading(it)}`"

@@ -1,11 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import type {
-  ColumnPreview,
-  ProblemPlace,
-  SheetPreview,
-  TablePreview,
-} from '@/shared/api/schema'
+import type { ColumnPreview, ProblemPlace, SheetPreview, TablePreview } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import SheetGrid from './SheetGrid.vue'
 import TableNotes from './TableNotes.vue'
