@@ -85,12 +85,16 @@ public sealed partial class MeetingRecordTests
         await Do(Secretary, "/api/gatherings", asked, "trial.plain");
     }
 
-    [Fact]
-    public async Task Who_has_never_signed_in_is_absent_and_marked_so_in_the_roster_the_minutes_and_the_export_even_after_joining()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Who_has_never_signed_in_is_absent_and_marked_so_in_the_roster_the_minutes_and_the_export_even_after_joining(
+        bool closedBeforeUpgrade)
     {
         var secretary = await hub.AddSecretaryAsync();
         Person[] absent = [.. new[] { true, false }.Select((isNew, nth) =>
-            new Person($"absent{nth}", 9_000 + nth, secretary.Node, Category.Full, Relation.Registered, MustChange: isNew))];
+            new Person($"absent{nth}{(closedBeforeUpgrade ? "u" : "")}", (closedBeforeUpgrade ? 9_010 : 9_000) + nth,
+                secretary.Node, Category.Full, Relation.Registered, MustChange: isNew))];
         await hub.Services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan([], [.. absent.Select(Tenant.RowOf)], []));
         var id = TestGatherings.NewId();
         await Do(secretary, "/api/gatherings", new { id, node = secretary.Node, subtree = false, type = "flash", topic = "第一次" });
@@ -98,6 +102,14 @@ public sealed partial class MeetingRecordTests
         Assert.Equal([absent[0].Name], Marked(await Read(secretary, $"{id}/roster", "lines")));
 
         await hub.SubmitAsync(id, new Close(await As(secretary)));
+        if (closedBeforeUpgrade)
+        {
+            await Database.Execute($"update roster_line set not_joined = 0 where gathering = {id}");
+            var step = Storage.Migrations.Migration.All.Single(static it => it.Name == "0100_not_joined").Shared;
+            using var lease = await Database.WriteAsync(default);
+            await Dapper.SqlMapper.ExecuteAsync(lease.Connection, step[step.IndexOf("update roster_line", StringComparison.Ordinal)..]);
+        }
+
         await Database.Execute($"update credential set must_change = 0 where member = {absent[0].Id}");
 
         var minutes = (await Read(secretary, $"{id}/minutes", "versions"))[0];
