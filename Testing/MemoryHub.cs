@@ -182,7 +182,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case Reminder reminder:
                 stored.Reminders.Add(reminder);
                 break;
-            case Call or PlanFact or Word or PersonalCall or GatheringTouched or ServedDuties or FlagRaised or FlagsDecided:
+            case Call or PlanFact or Word or PersonalCall or GatheringTouched or NotJoined or ServedDuties or FlagRaised or FlagsDecided:
                 break;
             default:
                 throw new NotSupportedException(fact.GetType().Name);

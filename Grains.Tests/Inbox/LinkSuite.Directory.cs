@@ -111,7 +111,14 @@ public abstract partial class LinkSuite
         Assert.Contains("长病", Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh, StringComparison.Ordinal);
         Assert.DoesNotMatch("岑溪|沈砚", System.Text.RegularExpressions.Regex.Unescape(run.Stored!));
         Assert.Equal(1, (await RunAsync("工号,离职日期\n001201,\n001202,2020-01-31\n001203,2999-01-31\n001204,/")).Gone);
+        Assert.Equal(1, (await RunAsync("工号,是否离职\n001201,否\n001202,是\n001203,否\n001204,")).Gone);
+        Assert.Equal(2, (await RunAsync("序号,工号\n1,001201\n2,001202\n离职人员\n3,001203\n4,001204")).Gone);
+        const string sheet = """<Worksheet ss:Name="{0}"><Table><Row><Cell><Data>{1}</Data></Cell><Cell><Data>姓名</Data></Cell><Cell><Data>手机</Data></Cell></Row><Row><Cell><Data>001201</Data></Cell></Row></Table></Worksheet>""";
+        var half = await RunAsync($"""<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">{Sheet("机关", "工号")}{Sheet("车间", "编号")}</Workbook>""");
+        Assert.Equal((RunState.Incomplete, "车间"), (half.State, half.Reading!.Problems[0].Places[0].Sheet));
         Assert.Equal("rounded", (await RunAsync("工号\n1.2E+11\n")).Reading!.Problems[0].Kind);
+
+        static string Sheet(string name, string heading) => sheet.Replace("{0}", name, StringComparison.Ordinal).Replace("{1}", heading, StringComparison.Ordinal);
 
         static string Text(string file) => TableText.Decode(File.ReadAllBytes(OfficeFiles.PathOf(file))).Text;
     }

@@ -31,6 +31,7 @@ using Grains.Funds;
 using Grains.Gatherings;
 using Grains.Halls;
 using Grains.Inbox;
+using Grains.Invites;
 using Grains.Lessons;
 using Grains.Members;
 using Grains.Minutes;
@@ -160,6 +161,8 @@ public sealed class RightsMatrixTests
         .. Of("the committee or Superior, never for oneself", typeof(SetGrade)),
         .. Of("to cancel: the committee or Superior; to dispute: one's own", typeof(GiveReason)),
         .. Of("Appoint", typeof(Appoint)),
+        .. Of("Personnel", typeof(DecideClaims)),
+        .. Of("who holds the slip, while its issuer may still invite them", typeof(SlipHolder)),
         .. Of("one's own, else Appoint", typeof(EndOffice)),
         .. Of("Superior", typeof(SetVotePolicy), typeof(AllowPhones)),
         .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),

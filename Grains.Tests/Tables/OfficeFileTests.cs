@@ -104,10 +104,28 @@ public sealed class OfficeFileTests
         Assert.Equal(["祁望川 Monthly 500000 2026-12"], Bases(TableFile.Of("姓名,基数\n祁望川,5000 元\n"), out _, month));
     }
 
+    [Theory]
+    [InlineData("单位：万元\n姓名,起始月份,基数\n祁望川,2026-10,1.25", "祁望川 Monthly 1250000 2026-10")]
+    [InlineData("2026年第四季度党费\n姓名,基数\n岑溪（退休）,1.2万", "岑溪 Retired 1200000 2026-10")]
+    [InlineData("姓名,起始月份,2026年基数,是否退休\n岑溪,2026-10,3200,是", "岑溪 Retired 320000 2026-10")]
+    [InlineData("姓名,起始月份,基数\n退休者,2026-10,3200", "退休者 Retired 320000 2026-10")]
+    public void The_unit_and_kind_of_a_base_are_those_that_the_table_or_the_last_base_says(string text, string read) =>
+        Assert.Equal([read], Bases(TableFile.Of(text), out _));
+
+    [Fact]
+    public void A_yearly_or_foreign_amount_is_no_monthly_base_in_yuan()
+    {
+        Bases(TableFile.Of("姓名,起始月份,党费基数（元/年）\n祁望川,2026-10,96000"), out var reading);
+        Assert.Equal("yearly", Assert.Single(reading.Problems).Kind);
+        Bases(TableFile.Of("姓名,起始月份,基数（美元）\n祁望川,2026-10,2000"), out reading);
+        Assert.Equal("Bases in USD: 1", reading.Preview().Note("currency").En);
+    }
+
     private static string[] Bases(TableFile file, out TableReading reading, TableChoices? choices = null)
     {
         BasePerson[] people =
             [.. "祁望川 闻人夏 岑溪 古丽娜·艾山".Split(' ').Select(static it => new BasePerson(it, it, it, "远山集团党委/总部机关党委/青禾党支部", Relation.Registered))];
+        people = [.. people, new BasePerson("退休者", "退休者", "退休者", people[0].Path, Relation.Registered, IncomeKind.Retired)];
         var officer = new Actor("m-f", "甲", Category.Full, Relation.Registered, "b-r", "/b-r/", []);
         reading = new TableReading(file, BaseSheet.Kind, choices);
         return [.. new BaseSheet(reading, people, DuesPolicy.Regulation, Hand.Today, officer, [], default).Read().Bases

@@ -27,6 +27,8 @@ public sealed class TableLayoutTests
     [InlineData("序号,姓名,手机,入党时间\n1,林望舒,13900010001,1998.7\n小计,1,,\n2,沈砚,13900010003,2016.3\n3,—,/,\n,合 计：2人\n填表说明：\n1.按入党时间排序\n2026年12月1日")]
     [InlineData("姓名,手机,入党时间\n林望舒,13900010001,1998.7\n沈砚,13900010003,2016.3\n共2人\n本表一式两份，报上级一份。\n制表：甲,,审核：乙")]
     [InlineData("部门,姓名,手机,入党时间\n统计,林望舒,13900010001,1998.7\n项目负责人,沈砚,13900010003,2016.3\n填表人：,乔木")]
+    [InlineData("姓名,手机,入党时间\n林望舒,13900010001,98.07\n沈砚,13900010003,2016.3.1.\n以下人员已转出\n乔木,13900010004,2019.6\n党支部书记")]
+    [InlineData("序号,姓名,手机,入党时间\n1,林望舒,13900010001,1998.7\n2,沈砚,13900010003,2016.3\n已故党员\n3,乔木\n,2026年12月1日")]
     [InlineData("sep=;\n姓名;手机;入党时间\n林望舒; \"13900010001\";Jul-98\n沈砚;'13900010003;二〇一六年三月一日\u001A")]
     [InlineData("姓名，手机，入党时间\r林望舒，手机：139-0001-0001，1998年7月\r沈砚，010-55550001 13900010003，42430")]
     [InlineData("1\t林望舒\t男\t13900010001\n2\t沈砚\t女\t13900010003", false)]
@@ -144,6 +146,27 @@ public sealed class TableLayoutTests
         Assert.Equal(["沈砚：2025年已转出"], Hand.Check("姓名,党籍状态\n林望舒,正常\n沈砚,2025年已转出").Preview.Note("maybe-gone").Items);
 
     [Fact]
+    public void Two_names_in_one_cell_are_not_one_person_and_a_ditto_is_no_branch()
+    {
+        Assert.Equal([2], Hand.Check("姓名\n\"赵一明\n钱二亮\"\n欧阳 知秋").Problems.Select(static it => it.Line));
+        Assert.Equal(
+            ["林望舒 总部机关党委/青禾党支部", "沈砚 总部机关党委/青禾党支部"], Hand.Check("支部,姓名\n青禾党支部,林望舒\n同上,沈砚", TableChoices.None).Places());
+        Assert.Equal(["林望舒"], Hand.Check(Hand.Workbook(("Sheet1", "名册（不含转出）\n姓名\n林望舒"), ("Sheet2", "已故党员名单\n姓名\n乔木")), Hand.Branch).People());
+    }
+
+    [Theory]
+    [InlineData("6月底", "2027-06-30")]
+    [InlineData("12月31日前", "2027-12-31")]
+    [InlineData("长期坚持", "2027-12-31")]
+    [InlineData("2028年6月上旬", "2028-06-10")]
+    [InlineData("2027年3月-6月", "2027-06-30")]
+    [InlineData("2027年1-12月", "2027-12-31")]
+    [InlineData("2027.3.1-2027.6.15", "2027-06-15")]
+    [InlineData("尽快", "")]
+    public void A_deadline_without_a_date_ends_in_the_year_of_the_title(string cell, string last) =>
+        Assert.Equal(last, $"{Grains.Tasks.Deadlines.LastDay(cell, ["2027年党建任务清单"]):O}");
+
+    [Fact]
     public void Names_and_punctuation_are_stored_as_written()
     {
         var plan = Hand.Check("支部,姓名,部门\n研发（北京）党支部,王芳（大）,‘双创’办（一处）；二处\n研发(北京)党支部,\uF9E1\uE863,", TableChoices.None).Good();
@@ -162,6 +185,8 @@ public sealed class TableLayoutTests
     [InlineData("姓名,入党时间,转正时间\n沈砚,2006.06,", Category.Full)]
     [InlineData("姓名,转正时间\n沈砚,2027.06", Category.Probationary)]
     [InlineData("姓名,人员类别,政治面貌\n沈砚,在职,中共预备党员", Category.Probationary)]
+    [InlineData("姓名,正式党员,预备党员\n沈砚,,√", Category.Probationary)]
+    [InlineData("序号,姓名\n一、第一党支部\n预备党员\n二、第二党支部\n1,沈砚", Category.Full)]
     [InlineData("姓名,类别\n沈砚,退休党员", Category.Full)]
     [InlineData("序号,姓名\n二、预备党员（1人）\n1,沈砚", Category.Probationary)]
     public void Without_a_category_people_are_full_members_unless_the_row_says_otherwise(string text, Category category) =>
@@ -177,6 +202,10 @@ public sealed class TableLayoutTests
     [InlineData("党内职务", "普通党员", "")]
     [InlineData("职务", "车间主任、党支部书记", "Secretary")]
     [InlineData("职务", "工程师", "")]
+    [InlineData("职务", "团委 副书记", "")]
+    [InlineData("职务", "团支部书记、组织委员", "")]
+    [InlineData("职务", "工会副主席、委员、支部宣传委员", "Publicity")]
+    [InlineData("党内职务", "纪委副书记、委员", "")]
     [InlineData("职务", "运营/销售组长/团委书记/安全委员会委员/学术委员", "")]
     [InlineData("职务,党内职务", "书记,宣传委员", "Publicity")]
     public void Only_a_Party_post_is_a_post(string heading, string cell, string roles) =>
@@ -184,7 +213,7 @@ public sealed class TableLayoutTests
 
     [Theory]
     [InlineData("所属支部,姓名\n中共青禾支部委员会,沈砚", null, "总部机关党委/青禾党支部")]
-    [InlineData("所属支部,姓名\n一支部,沈砚", "b-e", "东厂党委/第一党支部")]
+    [InlineData("所属支部,姓名\n第1支部,沈砚", "b-e", "东厂党委/第一党支部")]
     [InlineData("所属党委,党支部,姓名\n东厂党委,第一党支部,沈砚", null, "东厂党委/第一党支部")]
     [InlineData("党组织,姓名\n东厂党委>第一支部,沈砚", null, "东厂党委/第一党支部")]
     [InlineData("支部名称,姓名\n热处理车间,沈砚", "b-e", "东厂党委/热处理车间")]

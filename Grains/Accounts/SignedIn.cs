@@ -10,7 +10,7 @@ public static class SignedIn
     /// of one's visits stay.
     /// </summary>
     public static Sql Ever(Sql member) => $"""
-        (exists (select 1 from credential own where own.member = {member} and own.must_change = 0 and own.hash <> '')
+        (exists (select 1 from credential own where own.member = {member} and own.must_change = 0 and own.hash <> '' and own.claimed = 0)
             or exists (select 1 from participation visit where visit.member = {member} and visit.kind = 'login')
             or exists (select 1 from session opened where opened.member = {member}))
         """;

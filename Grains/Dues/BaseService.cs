@@ -45,7 +45,9 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
 
         var paths = rights.ServedBelow(rights.Map.Branch(node)!).ToDictionary(static it => it, it => string.Join('/', rights.Map.Upwards(it).Reverse().Select(static step => step.Name)));
         var people = await database.Query<BasePerson>($"""
-            select id, number, name, node as path, relation from member
+            select id, number, name, node as path, relation,
+                (select b.kind from dues_base b where b.member = member.id order by b.since desc limit 1) as income
+            from member
             where node in {paths.Keys.ToArray()} and category in ('Full', 'Probationary', 'Disciplined') order by node, name, id
             """);
         return [.. people.Select(it => it with { Path = paths[it.Path] })];

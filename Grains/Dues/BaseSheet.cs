@@ -8,8 +8,9 @@ using Grains.Tables;
 
 namespace Grains.Dues;
 
+/// <param name="Income">Of their latest base; null where they have none.</param>
 [method: ExplicitConstructor]
-public sealed record BasePerson(string Id, string Number, string Name, string Path, Relation Relation);
+public sealed record BasePerson(string Id, string Number, string Name, string Path, Relation Relation, IncomeKind? Income = null);
 
 /// <summary>Reads the bases in a table, and adds what is wrong to its problems. A problem never repeats what a cell holds.</summary>
 public sealed partial class BaseSheet(
@@ -37,12 +38,14 @@ public sealed partial class BaseSheet(
         Fits = static cell => KindIn(cell) is not null,
     };
 
+    private static readonly TableField Retired = new("retired", "是否退休", "retired", "是否已?离?退休");
+
     private static readonly TableField Currency = new("currency", "币种", "currency", "币种|币别|货币(种类)?|currency");
 
     private static readonly TableField Since = new(
         "since", "起始月份", "first month", "(起始|开始|生效|执行|起算|起交|起缴|启用)(月份?|年月|日期|时间)|since", "(所属|交费|缴费|交纳|缴纳|党费)?(月份|年月|所属期)|month");
 
-    private static readonly TableField[] Others = [RosterColumn.Path, Income, Currency, Since];
+    private static readonly TableField[] Others = [RosterColumn.Path, Income, Retired, Currency, Since];
 
     public static readonly TableKind Kind = new(
         50_000, new TableShape([RosterColumn.Name, Base], [RosterColumn.Number, .. Others]), new TableShape([RosterColumn.Number, Base], Others));
@@ -50,6 +53,7 @@ public sealed partial class BaseSheet(
     private readonly Dictionary<string, BasePerson> _byNumber = people.ToDictionary(static it => it.Number);
     private readonly ILookup<string, BasePerson> _byName = people.ToLookup(static it => NameKey(it.Name));
     private readonly HashSet<(string, DateOnly)> _seen = [];
+    private BaseUnit _unit = new(1, null, false);
     private int _line = 1;
 
     public List<DuesBase> Bases { get; } = [];
@@ -58,10 +62,21 @@ public sealed partial class BaseSheet(
     {
         reading.Problems.AddRange(reading.Sheets.Where(static it => !it.Has(Since) && MonthOf(it) is null)
             .Select(static it => TableProblem.MissingColumn(it.HeadingLine, Since) with { Sheet = it.Name }));
-        foreach (var row in reading.Records())
+        foreach (var sheet in reading.Sheets)
         {
-            _line = row.Line;
-            Read(row);
+            _unit = BaseUnit.Of(sheet.HeadingOf(Base), sheet.Titles);
+            if (_unit.IsYearly)
+            {
+                reading.Problems.Add(new TableProblem(
+                    sheet.HeadingLine, "yearly", "表头写的是按年的金额，而基数按月计，请换算后再导入。",
+                    "The heading names a yearly amount, but a base is monthly. Please convert it first.") { Sheet = sheet.Name });
+            }
+
+            foreach (var row in reading.Records(sheet))
+            {
+                _line = row.Line;
+                Read(row);
+            }
         }
 
         _line = 1;
@@ -79,14 +94,25 @@ public sealed partial class BaseSheet(
         }
 
         var before = reading.Problems.Count;
-        var (person, kind) = (Person(row), KindOf(row));
+        var person = Person(row);
+        var kind = KindOf(row, person);
         var (fen, since) = (Amount(row, kind), FirstMonth(row));
         if (reading.Problems.Count > before)
         {
             return;
         }
 
-        var currency = row.Plain(Currency).ToUpperInvariant() switch { "" or "人民币" or "RMB" or "元" => Money.Currency, "美元" => "USD", var code => code };
+        var currency = row.Plain(Currency).ToUpperInvariant() switch
+        {
+            "" => _unit.Currency ?? Money.Currency,
+            "人民币" or "RMB" or "元" => Money.Currency,
+            var word => BaseUnit.CodeIn(word) ?? word,
+        };
+        if (currency != Money.Currency)
+        {
+            reading.Note("currency", $"{{n}} 个基数的币种是 {currency}", $"Bases in {currency}: {{n}}", person!.Name);
+        }
+
         var read = new DuesBase(person!.Id, since!.Value.FirstOfMonth(), kind, fen, currency, officer.Name, now);
         if (Check(Pricing.IsValid(read, policy, today), "base", null, Rulebook.DuesBase.Zh, Rulebook.DuesBase.En)
             && Check(read.Member != officer.Member || !Pricing.MayLower(read, officersBases), "own-base", Base, Rulebook.DuesOwnBase.Zh, Rulebook.DuesOwnBase.En)
@@ -109,7 +135,8 @@ public sealed partial class BaseSheet(
                 ? holder : null;
         }
 
-        List<BasePerson> named = [.. _byName[name]];
+        // 岑溪（退休）
+        List<BasePerson> named = [.. _byName.Contains(name) ? _byName[name] : _byName[name.Split('(')[0]]];
         var path = row.Text(RosterColumn.Path);
         var place = path.Length > 0 || named.Count < 2 ? path
             : Captions.Organisations([.. row.Sheet.Sections.TakeLast(1), row.Sheet.Name, .. row.Sheet.Titles]).FirstOrDefault() ?? "";
@@ -135,7 +162,7 @@ public sealed partial class BaseSheet(
             || RosterPath.Split(place).All(it => levels.Contains(RosterPath.Likeness(it.Name)) || levels.Contains(RosterPath.Likeness($"{it.Name}党支部")));
     }
 
-    private IncomeKind KindOf(TableRecord row)
+    private IncomeKind KindOf(TableRecord row, BasePerson? person)
     {
         var cell = row.Plain(Income);
         // 正式党员 says nothing about income.
@@ -149,11 +176,13 @@ public sealed partial class BaseSheet(
         // Sheets and titles also name branches, as in 学生处党支部.
         var told = row.Sheet.Sections.TakeLast(1).Append(row.Sheet.Name).Concat(row.Sheet.Titles.Take(1))
             .Select(static it => KindOfPeople().Matches(TableText.Squeeze(it)) is [var only] ? KindIn(only.Value) : null)
-            .Prepend(row.Row.Cells.Select(TableText.Squeeze).Any(static it => it is "退休" or "已退休" or "离退休" or "离休") ? IncomeKind.Retired : null)
+            .Prepend(TableText.IsYes(row.Plain(Retired)) || row.Row.Cells.Any(static it => SaysRetired().IsMatch(TableText.Squeeze(it)))
+                ? IncomeKind.Retired : row.Plain(Retired) == "否" ? IncomeKind.Monthly : null)
+            .Append(person?.Income is { } stored and not IncomeKind.Monthly && !Pricing.IsFlat(stored) ? stored : null)
             .FirstOrDefault(static it => it is not null);
         var word = Array.Find(Kinds, it => it.Kind == (told ?? IncomeKind.Monthly)).Words[0];
         reading.Note(
-            "income", $"没有注明类别的 {{n}} 人按“{word}”导入{(told is null ? "" : "，依据是备注、标题或工作表的名称")}",
+            "income", $"没有注明类别的 {{n}} 人按“{word}”导入{(told is null ? "" : "，依据是备注、标题、工作表的名称或原来的类别")}",
             $"People without a kind of income who are taken for {word}: {{n}}", told is null ? null : row.Text(RosterColumn.Name));
         return told ?? IncomeKind.Monthly;
     }
@@ -161,8 +190,7 @@ public sealed partial class BaseSheet(
     private long Amount(TableRecord row, IncomeKind kind)
     {
         var cell = row.Plain(Base);
-        var inTenThousands = row.Sheet.HeadingOf(Base).Contains('万', StringComparison.Ordinal);
-        long?[] parts = [.. cell.Split('/', '、').Select(it => Money.Parse(Yuan(it.Trim(), inTenThousands)))];
+        long?[] parts = [.. cell.Split('/', '、').Select(it => Money.Parse(Yuan(it.Trim(), _unit.Times)))];
         // An unquoted 12,345.50 has moved its second half into the next column.
         var isSplit = row.Sheet.IsDelimited && Thousands().IsMatch($"{cell},{row.Row[row.Sheet.ColumnOf(Base) + 1].Trim()}");
         if (!Check(!isSplit, "width", Base, "基数里的逗号被当成了分隔符，请去掉逗号。", "The comma in the base was taken for a separator. Please remove it.")
@@ -173,9 +201,9 @@ public sealed partial class BaseSheet(
             return 0;
         }
 
-        if (inTenThousands)
+        if (_unit.Times > 1)
         {
-            reading.Note("ten-thousands", "{n} 个基数按表头写的万元换算", "Bases that are read in 10,000 yuan, as the heading says: {n}");
+            reading.Note("unit", $"{{n}} 个基数按表格注明的单位乘以 {_unit.Times}", $"Bases that are multiplied by {_unit.Times}, as the table's unit says: {{n}}");
         }
         else if (Money.Parse(row.Unrounded(Base)) is { } exact && exact != parts[0])
         {
@@ -212,10 +240,14 @@ public sealed partial class BaseSheet(
 
     private static string NameKey(string name) => RosterWords.ToName(TableText.Tidy(name)) ?? TableText.Tidy(name);
 
-    /// <summary>Some programs write 3000.01 as 3000.0100000000002.</summary>
-    private static string Yuan(string cell, bool inTenThousands) =>
-        (cell.Length > 15 || inTenThousands) && decimal.TryParse(cell, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var exact) && exact < Money.Most
-            ? decimal.Round(exact * (inTenThousands ? 10_000 : 1), 7).ToString(CultureInfo.InvariantCulture) : cell;
+    /// <summary>Some programs write 3000.01 as 3000.0100000000002, and some people 12000 as 1.2万.</summary>
+    private static string Yuan(string cell, int times)
+    {
+        var (number, factor) = cell.TrimEnd('元') is [.. var digits, '万'] ? (digits, 10_000) : (cell, times);
+        var isNumber = decimal.TryParse(number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var exact) && exact < Money.Most;
+        return isNumber && (cell.Length > 15 || factor > 1) ? decimal.Round(exact * factor, 7).ToString(CultureInfo.InvariantCulture)
+            : factor > 1 ? "" : cell;
+    }
 
     private bool Check(bool holds, string kind, TableField? field, string zh, string en)
     {
@@ -233,9 +265,12 @@ public sealed partial class BaseSheet(
     [GeneratedRegex(@"^[¥￥]?[0-9]{1,3},[0-9]{3}(\.[0-9]+)?元?$")]
     private static partial Regex Thousands();
 
+    [GeneratedRegex(@"(^|\()已?(离?退休|离休)($|\))")]
+    private static partial Regex SaysRetired();
+
     [GeneratedRegex("(?<!含)(离?退休|离休|在职|年薪制?|学生|农民)(?=党员|人员|职工|干部|$)")]
     private static partial Regex KindOfPeople();
 
-    [GeneratedRegex("20[0-9]{2}年[0-9]{1,2}月(?![0-9]{1,2}[日号])")]
+    [GeneratedRegex("20[0-9]{2}年([0-9]{1,2}月(?![0-9]{1,2}[日号])|第?[1-4一二三四]季度)")]
     private static partial Regex Month();
 }

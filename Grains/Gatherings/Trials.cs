@@ -1,7 +1,6 @@
 using Grains.Plans;
 using Grains.Rules;
 using Grains.VirtualBranches;
-using Storage;
 
 namespace Grains.Gatherings;
 
@@ -20,28 +19,28 @@ public static class Trials
         : null;
 
     /// <summary>Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.</summary>
-    internal static Sql[] Forget(string id) =>
+    internal static PlanFact[] Forget(string id) =>
     [
-        $"""
-        update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
-            author = null, client_id = null, target = null, body = {Minutes.MeetingLogs.Blank}
-        where gathering = {id}
-        """,
-        $"delete from reach where place = {id} and member in (select member from roster_line where gathering = {id})",
-        $"delete from attendance_mark where gathering = {id}",
-        $"delete from reaction where gathering = {id}",
-        $"delete from ballot where gathering = {id}",
-        $"delete from prepared_poll where gathering = {id}",
-        $"delete from flag where gathering = {id}",
-        $"delete from flag_time where gathering = {id}",
-        $"delete from appeal where gathering = {id}",
-        $"delete from agenda_gist where gathering = {id}",
-        $"delete from agenda_proposal where gathering = {id}",
-        $"delete from meeting_paper where gathering = {id}",
-        $"delete from media where gathering = {id}",
-        $"delete from guest_link where gathering = {id}",
-        $"delete from hall where gathering = {id}",
-        $"delete from inbox where place = {id}",
+        PlanFact.May($"""
+            update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
+                author = null, client_id = null, target = null, body = {Minutes.MeetingLogs.Blank}
+            where gathering = {id}
+            """),
+        PlanFact.May($"delete from reach where place = {id} and member in (select member from roster_line where gathering = {id})"),
+        PlanFact.May($"delete from attendance_mark where gathering = {id}"),
+        PlanFact.May($"delete from reaction where gathering = {id}"),
+        PlanFact.May($"delete from ballot where gathering = {id}"),
+        PlanFact.May($"delete from prepared_poll where gathering = {id}"),
+        PlanFact.May($"delete from flag where gathering = {id}"),
+        PlanFact.May($"delete from flag_time where gathering = {id}"),
+        PlanFact.May($"delete from appeal where gathering = {id}"),
+        PlanFact.May($"delete from agenda_gist where gathering = {id}"),
+        PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
+        PlanFact.May($"delete from meeting_paper where gathering = {id}"),
+        PlanFact.May($"delete from media where gathering = {id}"),
+        PlanFact.May($"delete from guest_link where gathering = {id}"),
+        PlanFact.May($"delete from hall where gathering = {id}"),
+        PlanFact.May($"delete from inbox where place = {id}"),
     ];
 }
 
@@ -60,7 +59,7 @@ internal sealed partial class Room
     // It ends as a meeting that was not held, in the one commit that takes its records away.
     private void EndTrial(Draft draft)
     {
-        Array.ForEach(Trials.Forget(Id), statement => draft.Add(PlanFact.May(statement)));
+        Array.ForEach(Trials.Forget(Id), fact => draft.Add(fact));
         Change(draft, Terms with { Proceedings = Proceedings.None });
         CallOff(draft, GatheringState.NotHeld, reason: null);
     }

@@ -1,3 +1,6 @@
+-- 1: the password came with a claim that an officer confirmed, perhaps while its owner was away. It does not show that they signed in.
+alter table credential add column claimed bigint not null default 0;
+
 -- A personal slip that nobody has used yet. Its id is the SHA-256 of the code on the paper.
 create table slip (
     member ctext not null primary key references member (id),

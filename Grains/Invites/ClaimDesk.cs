@@ -60,7 +60,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
                 update account_claim set state = 'Confirmed', member = {member}
                 where id = {claim.Id} and state = 'Waiting' and not {HasPost($"{member}", now)} and not {IsReserved($"{member}")}
                 """)
-            .Then(Joining.Open(member, claim.Hash, by.Member, now))
+            .Then(Joining.Open(member, claim.Hash, by.Member, now, isClaim: true))
             // Without a phone on the roster they could not sign in a second time: they do not know their number.
             .May($"""
                 update member set phone = {claim.Phone}, phone_by = {by.Member}, phone_at = {now}
@@ -78,15 +78,17 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
     private static Sql HasPost(Sql member, DateTimeOffset now) =>
         $"exists (select 1 from office o where o.member = {member} and o.ended_at is null and (o.until is null or o.until > {now}))";
 
-    // An officer's code says that the account may have been in use, and that somebody has a way in already.
+    // An officer's code says that the account may have been in use, and that somebody has a way in already; so does a confirmed claim.
     private static Sql IsReserved(Sql member) =>
-        $"exists (select 1 from credential c where c.member = {member} and (c.code_until is not null or c.locked_at is not null))";
+        $"exists (select 1 from credential c where c.member = {member} and (c.code_until is not null or c.locked_at is not null or c.claimed = 1))";
 
     // A member of the node may have scanned the code of any organisation on their line, so all of those are judged together.
     private async Task<List<JudgedClaim>> Judged(Actor by, string path, DateTimeOffset now)
     {
         var claims = await database.Query<WaitingClaim>($"""
-            select c.id, n.path, c.name, c.phone, c.hash, c.digits, c.at from account_claim c join node n on n.id = c.node
+            select c.id, n.path, c.name, c.phone, c.hash, c.digits, c.at,
+                case when exists (select 1 from member m where m.phone = c.phone) then 1 else 0 end as is_phone_known
+            from account_claim c join node n on n.id = c.node
             where c.state = 'Waiting' and c.until > {now}
                 and (n.id in {KeeperLine.Of(path)} or (n.path > {path} and n.path < {Paths.End(path)}))
             order by c.at, c.id

@@ -14,6 +14,8 @@ public enum ClaimVerdict
     Conflict,
     /// <summary>The roster has another phone for the name.</summary>
     OtherPhone,
+    /// <summary>The roster has no phone for the name, and has this phone for somebody else.</summary>
+    PhoneTaken,
     /// <summary>The person holds a post.</summary>
     Officer,
     /// <summary>The account is in use, is locked, or has a sign-in code from an officer.</summary>
@@ -25,7 +27,8 @@ public enum ClaimVerdict
 
 /// <summary>A claim that waits, with the path of the organisation whose code was scanned.</summary>
 [method: ExplicitConstructor]
-internal sealed record WaitingClaim(string Id, string Path, string Name, string Phone, string Hash, string Digits, DateTimeOffset At);
+internal sealed record WaitingClaim(
+    string Id, string Path, string Name, string Phone, string Hash, string Digits, DateTimeOffset At, bool IsPhoneKnown);
 
 /// <summary>Somebody on the roster whom a claim may mean.</summary>
 [method: ExplicitConstructor]
@@ -58,7 +61,7 @@ internal static class ClaimRules
             {
                 { IsActive: true } => ClaimVerdict.Active,
                 { HasPost: true } => ClaimVerdict.Officer,
-                { Phone: null or "" } => ClaimVerdict.NoPhone,
+                { Phone: null or "" } => claim.IsPhoneKnown ? ClaimVerdict.PhoneTaken : ClaimVerdict.NoPhone,
                 _ => person.Phone == claim.Phone ? ClaimVerdict.Matches : ClaimVerdict.OtherPhone,
             });
     }

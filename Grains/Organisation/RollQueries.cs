@@ -27,7 +27,7 @@ public sealed record ExportEnterprise(string Id, string Name, string Region, str
 [method: ExplicitConstructor]
 public sealed record ExportPerson(
     string Id, string Number, string Name, Category Category, Relation Relation, string? Phone, DateOnly? JoinedOn, string Path,
-    string? Department) : IExportRow;
+    string? StaffNumber, string? Department) : IExportRow;
 
 /// <summary>A running post; <paramref name="Path"/> is that of its node.</summary>
 [method: ExplicitConstructor]
@@ -71,7 +71,7 @@ public sealed class RollQueries(HubDatabase database, TimeProvider time) : IFeat
         string path, [EnumeratorCancellation] CancellationToken cancellation)
     {
         Sql people = $"""
-            select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, n.path, m.department
+            select m.id, m.number, m.name, m.category, m.relation, m.phone, m.joined_on, n.path, m.staff_number, m.department
             from member m join node n on n.id = m.node where n.dissolved_at is null
             """;
         await foreach (var page in PagesAsync<ExportPerson>(people, path, Page, cancellation))

@@ -124,6 +124,12 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             return null;
         }
 
+        if (TwoNames().IsMatch(row.Plain(RosterColumn.Name)))
+        {
+            Add(RosterProblem.TwoNames(row.Line));
+            return null;
+        }
+
         var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation().Replace(cell, "") : cell);
         Add(name is null ? RosterProblem.Name(row.Line) : null);
         return name;
@@ -182,7 +188,7 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
     /// <summary>The category by what else the line says, or the lines above it.</summary>
     private Category? Told(TableRecord row, TableDate? joined)
     {
-        if (row.Plain(RosterColumn.Probation) is "是" or "Y" or "y" or "√"
+        if (TableText.IsYes(row.Plain(RosterColumn.Probation))
             || row.Row.Cells.Any(static it => it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))))
         {
             return Category.Probationary;
@@ -200,8 +206,7 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
 
         // Probation lasts a year. An empty cell beside an older date is a gap in the file.
         return row.Sheet.Has(RosterColumn.Confirmed) && joined?.Last > today.AddYears(-1) ? Category.Probationary
-            : row.Sheet.Sections.AsEnumerable().Reverse().Take(2).Append(row.Sheet.Name).Concat(row.Sheet.Titles.Take(1))
-                .Select(Captions.CategoryIn).FirstOrDefault(static it => it is not null);
+            : Captions.CategoryOf(row.Sheet);
     }
 
     private RosterPosts? Posts(TableRecord row)
@@ -214,9 +219,14 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         var (cell, isParty) = (row.Plain(RosterColumn.Post), row.Sheet.IsExact(RosterColumn.Post));
         var posts = cell.Length is 0 or > Table.CellMost ? new RosterPosts([], [], []) : RosterPost.Read(cell, isParty);
         Add(cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
-            : isParty && posts.Unknown.Count > 0 ? TableProblem.Word(row.Line, RosterColumn.Post) : null);
+            : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0]) : null);
         return posts;
     }
+
+    /// <summary>Not 欧阳 知秋, and not a name that is aligned character by character.</summary>
+    [GeneratedRegex(@"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
+        + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$")]
+    private static partial Regex TwoNames();
 
     [GeneratedRegex(@"(?<=.)\s*[(（]预备(党员)?[)）]$")]
     private static partial Regex OnProbation();

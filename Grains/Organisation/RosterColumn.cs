@@ -54,7 +54,7 @@ public static class RosterColumn
     public static readonly TableField Confirmed = new(
         "confirmed", "转正日期", "day of confirmation", "(党员|预备党员)?(转正|转为正式党员|成为正式党员|正式党员)的?(日期|时间|年月日?)");
 
-    public static readonly TableField Probation = new("probation", "是否预备", "on probation", "是否(为|是)?预备(党员|期)?");
+    public static readonly TableField Probation = new("probation", "是否预备", "on probation", "是否(为|是)?预备(党员|期)?|预备(党员)?");
 
     public static readonly TableField Remark = new("remark", "备注", "remark", "备注(说明|信息)?|附注|remarks?|notes?");
 
@@ -95,6 +95,6 @@ public static class RosterColumn
     /// <summary>A province has 260,000 members and 43,000 organisations.</summary>
     public static readonly TableKind Roster = new(1_000_000, People, Organisations, Enterprises)
     {
-        NotSheets = ["转出", "调出", "去世", "死亡", "已故", "出党", "减少", "除名", "填写示例", "样表"],
+        Aside = ["转出", "调出", "去世", "死亡", "已故", "出党", "减少", "除名", "填写示例", "样表"],
     };
 }

@@ -36,6 +36,10 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
         return [.. namesakes.Concat(misspelt).Distinct().Select(it => (it, Compare(it, line).Same)).OrderByDescending(static it => it.Same)];
     }
 
+    /// <summary>Of several with one name and phone, those whose organisation and day of joining fit best.</summary>
+    public static List<RosterPerson> Nearest(List<RosterPerson> found, ListedPerson line) =>
+        found.Count < 2 ? found : [.. found.GroupBy(it => Compare(it, line).Same + (IsHere(it, line) ? 1 : 0)).MaxBy(static it => it.Key)!];
+
     public bool HasNamesake(ListedPerson line) => people.Count > 0 && _byName[Key(line.Name)].Any(it => IsHere(it, line));
 
     private IEnumerable<RosterPerson> Staff(ListedPerson line) => line.Phone is not null ? []

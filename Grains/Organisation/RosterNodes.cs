@@ -33,7 +33,10 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
             problems.Add(TableProblem.Word(line, RosterColumn.Kind));
         }
         var region = row.Plain(RosterColumn.Region);
-        if (region.Length > 0 && (region.Length != RegionDigits || region.AsSpan().ContainsAnyExceptInRange('0', '9')))
+        // A code, or a name such as that of a park, as when an organisation is founded by hand.
+        var isCode = region.All(char.IsAsciiDigit);
+        region = isCode ? region : row.Text(RosterColumn.Region);
+        if (isCode ? region.Length is not (0 or RegionDigits) : region.Length > TreeService.RegionMost || TableText.HasHidden(region))
         {
             problems.Add(RosterProblem.Region(line));
         }

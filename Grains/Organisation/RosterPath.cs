@@ -35,11 +35,11 @@ public static partial class RosterPath
     public static string AsLevel(string name) => string.Join('-', name.Split(Separators));
 
     /// <summary>
-    /// What the spellings of one organisation's name have in common: 中共青禾支部委员会, 青禾党支部 and 青禾支部; 第一支部 and 一支部.
+    /// What the spellings of one organisation's name have in common: 中共青禾支部委员会, 青禾党支部 and 青禾支部; 第一支部 and 1支部.
     /// </summary>
     public static string Likeness(string name)
     {
-        var plain = Party().Replace(TableText.Squeeze(AsLevel(name)), "");
+        var plain = Party().Replace(TableText.Digits(TableText.Squeeze(AsLevel(name))), "");
         var ending = Array.Find(Endings, it => plain.EndsWith(it.Ending, StringComparison.Ordinal));
         return ending.Ending is null || (ending.Kind == NodeKind.Committee && ending.Ending is not ("委员会" or "党委")) ? plain
             : $"{plain[..^ending.Ending.Length].TrimEnd('党')}/{ending.Kind}";
@@ -88,6 +88,6 @@ public static partial class RosterPath
         return null;
     }
 
-    [GeneratedRegex("^(中国共产党|中共)|第(?=[一二三四五六七八九十0-9])")]
+    [GeneratedRegex("^(中国共产党|中共)|第(?=[0-9])")]
     private static partial Regex Party();
 }

@@ -146,6 +146,12 @@ internal sealed class RosterPlaces
             return parted;
         }
 
+        if (_tree.IsAdded(under) && rest.Length == 0 && (first.Kind == under.Kind || !RosterPath.MayStand(first.Kind ?? NodeKind.Branch, under.Kind)))
+        {
+            _reading.Problems.Add(RosterProblem.SecondRoot(line));
+            return null;
+        }
+
         if (RosterPath.IsBranch(under.Kind) && first.Kind != NodeKind.Group)
         {
             _reading.Problems.Add(RosterProblem.OtherBranch(line, TableText.Shorten(levels[^1].Name, RosterPath.NameMost), under.Name));
@@ -191,14 +197,19 @@ internal sealed class RosterPlaces
                 _reading.Problems.Add(RosterProblem.PlaceUnknown(row.Line));
             }
 
+            if (named is not null && lineage is not null && (_ofSheet.Sheet != sheet || _ofSheet.Lineage != lineage))
+            {
+                _reading.Note(
+                    "place-named", "{n} 处按标题或工作表的名称确定所在组织", "Parts of the file whose organisation is taken from a title or a sheet's name: {n}",
+                    $"{TableReading.PlaceOf(row)}起 → {lineage[^1].Name}");
+            }
+
             _ofSheet = (sheet, sheet.Sections.Count, lineage, named is not null);
         }
 
-        if (_ofSheet.Lineage is [.., var node])
+        if (_ofSheet is { Lineage: [.., var chosen], IsNamed: false })
         {
-            _reading.Note(
-                "place", $"{{n}} 人导入到“{node.Name}”{(_ofSheet.IsNamed ? "，依据是标题或工作表的名称" : "")}",
-                $"People who go into {node.Name}{(_ofSheet.IsNamed ? ", as the title or the sheet's name says" : "")}: {{n}}");
+            _reading.Note("place", $"{{n}} 人导入到“{chosen.Name}”", $"People who go into {chosen.Name}: {{n}}");
         }
 
         return (_ofSheet.Lineage, _ofSheet.IsNamed);

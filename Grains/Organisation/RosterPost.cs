@@ -28,13 +28,15 @@ public static partial class RosterPost
     /// <param name="isParty">The column lists Party posts only. Otherwise 财务 and 运营 are somebody's job.</param>
     public static RosterPosts Read(string cell, bool isParty)
     {
-        var read = new RosterPosts([], [], []);
+        var (read, isInOtherBody) = (new RosterPosts([], [], []), false);
         foreach (var written in Parts(cell).Where(static it => !TableText.IsNothing(it) && !NoPost().IsMatch(it)))
         {
             // 组织、宣传委员 are two posts.
             var part = written is "组织" or "宣传" or "纪检" && cell.Contains('委') ? $"{written}委员" : written;
             var (ending, role) = Array.Find(Roles, known => part.EndsWith(known.Ending, StringComparison.Ordinal));
-            if (Elsewhere().IsMatch(part) || (!isParty && ending is "财务" or "运营"))
+            // 团支部书记、组织委员 are both the League's, unless the column is the Party's.
+            isInOtherBody = Body().IsMatch(part) || (isInOtherBody && part == ending && (!isParty || role == Role.CommitteeMember));
+            if (isInOtherBody || Elsewhere().IsMatch(part) || (!isParty && ending is "财务" or "运营"))
             {
                 read.Others.Add(written);
             }
@@ -80,7 +82,7 @@ public static partial class RosterPost
             foreach (var word in listed.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             {
                 begun += word;
-                if (word.Length > 1 && RosterPath.Split(begun)[^1].Kind is null)
+                if (word.Length > 1 && RosterPath.Split(begun)[^1].Kind is null && Body().Match(begun) is not { Success: true, Groups: [_, { Length: 0 }] })
                 {
                     yield return begun;
                     begun = "";
@@ -114,9 +116,12 @@ public static partial class RosterPost
     [GeneratedRegex("^((普通|一般|正式|预备|中共)?党员|无职务|无职|否|主持工作|代理?|专职|职)$")]
     private static partial Regex NoPost();
 
-    /// <summary>Posts in other bodies, and former ones.</summary>
-    [GeneratedRegex("^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|(工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?)(副?书记|副?主[席任]|.{0,4}委员)$"
-        + "|(?<![集兵社剧])团(委|总支|支部?)(副?书记|.{0,2}委员)$|^党建指导员$|(干事|党务工作者|联络员|副组长)$")]
+    /// <summary>Another body, and the post in it. A branch may have its name, as 工会党支部 does.</summary>
+    [GeneratedRegex("(?:工会|共青团|妇联|妇委会?|职代会|政协|纪委|监委|村委会?|居委会?|(?<![集兵社剧])团(?:委|总支|支部?))(副?书记|副?主[席任]|.{0,2}委员|)$")]
+    private static partial Regex Body();
+
+    /// <summary>Former posts, and Party work that is no post.</summary>
+    [GeneratedRegex("^(原|前|曾任)(任|党|支部|总支|副?书记|组织|宣传|纪检|委员)|^党建指导员$|(干事|党务工作者|联络员|副组长)$")]
     private static partial Regex Elsewhere();
 
     [GeneratedRegex("(青年|青工|统战|群工|群团|群众|保密|保卫|生活|文体|文娱|学习|妇女|女工|安全|生产|武装|政法|民族|科技|老干)(工作)?$")]

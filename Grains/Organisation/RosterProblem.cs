@@ -35,6 +35,16 @@ internal static class RosterProblem
             new(line, "phone", "电话号码有几位被星号遮住了", "digits of the phone number are masked"),
         _ => new(line, "phone", "电话号码格式不对", "the phone number is malformed"),
     }).In(RosterColumn.Phone);
+    internal static TableProblem TwoNames(int line) => new TableProblem(
+        line, "name", "一个单元格里像是写了几个姓名；如果是一个人，请去掉空格或换行",
+        "the cell seems to hold several names; if it is one, take out the space or line break").In(RosterColumn.Name);
+    internal static TableProblem PostWord(int line, string word) => new TableProblem(
+        line, "word", $"“{TableText.Shorten(word, 20)}”不是认得的党内职务", $"{TableText.Shorten(word, 20)} is no Party post that the hub knows")
+        .In(RosterColumn.Post);
+    internal static TableProblem SecondRoot(int line) => new TableProblem(
+        line, "path-root", "表格里有不止一个组织，却没有它们共同的上级；请写出完整的组织路径，或先在浏览器里完成设置",
+        "the table has several organisations and none above them all; write whole paths, or set the hub up in the browser first")
+        .In(RosterColumn.Path);
     internal static TableProblem NoMonth(int line) =>
         new TableProblem(line, "date", "入党日期缺少月份", "the day of joining lacks its month").In(RosterColumn.Joined);
     internal static TableProblem PlaceUnknown(int line) => new(
@@ -128,7 +138,7 @@ internal static class RosterProblem
     internal static TableProblem NodeKnown(int line) =>
         new(line, "node-known", "系统中已有该组织，且与此行不同；导入只增加，不修改", "the hub has this organisation already and it differs from this line: an import only adds");
     internal static TableProblem Region(int line) =>
-        new(line, "region", "地区代码应为 6 位数字", "a region code has six digits")
+        new(line, "region", "地区应为 6 位代码，或不超过 30 个字的名称", "a region is a code of six digits, or a name of at most 30 characters")
         { Field = RosterColumn.Region.Id };
     internal static TableProblem SectorUnknown(int line) =>
         new(line, "sector-unknown", "条线上级在文件和系统中都没有", "the parent on the sector's line is neither in the file nor in the hub");

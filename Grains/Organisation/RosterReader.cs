@@ -62,7 +62,7 @@ internal sealed class RosterReader
 
         if (_matches.Certain(line) is { Count: > 0 } certain)
         {
-            var own = certain.FindAll(MayUpdate);
+            var own = RosterMatches.Nearest(certain.FindAll(MayUpdate), line);
             if (own is [var person])
             {
                 Update(line, person);
@@ -136,10 +136,7 @@ internal sealed class RosterReader
     private void Add(ListedPerson line)
     {
         var number = Number(line);
-        if (line.Number.Length == 0 || line.Phone is not null)
-        {
-            Once(line);
-        }
+        Once(line);
 
         // Who imports somebody gets the first code to the account: nobody brings votes into the own branch.
         var (node, id) = (line.Node, _options.MintMember());
@@ -177,13 +174,13 @@ internal sealed class RosterReader
         }
     }
 
-    // One person: the same name and phone, or, without a phone, the same name, day and 工号 in one node.
+    // Without a registration number, one person is the same name and phone, or, without a phone, the same name, day and 工号 in one node.
     private static string KeyOf(ListedPerson line) =>
         line.Phone is { } phone ? RosterBook.PersonKey(line.Name, phone) : $"{line.Name}\n{line.Node.Id}\n{line.Joined?.First.DayNumber}\n{line.StaffNumber}";
 
     private void Once(ListedPerson line)
     {
-        if (KeyOf(line) is var key && !_listed.TryAdd(key, line.At))
+        if (line.Number.Length == 0 && KeyOf(line) is var key && !_listed.TryAdd(key, line.At))
         {
             Refuse(line, RosterProblem.PersonTwice(line.At, _listed[key]));
         }

@@ -56,15 +56,15 @@ public sealed class SetupService(
         var there = await database.First<string>($"select id from node where parent is null and substr(path, 1, 3) = '/b-'");
         var (id, now) = (there ?? Ids.New("b-"), clock.Now());
         var path = $"/{id}/";
+        Sql found = $"insert into node (id, kind, name, path, created_at) values ({id}, {asked.Kind}, {name}, {path}, {now})";
+        Sql rename = $"""
+            update node set name = {name},
+                kind = case when exists (select 1 from node c where c.parent = {id}) then kind else {asked.Kind} end
+            where id = {id} and not exists (select 1 from member)
+            """;
         // Of two at once, the second finds the row of `setup` taken and is decided again.
         return await commands.Run(new Changes()
-            .Must(there is null
-                ? (Sql)$"insert into node (id, kind, name, path, created_at) values ({id}, {asked.Kind}, {name}, {path}, {now})"
-                : $"""
-                    update node set name = {name},
-                        kind = case when exists (select 1 from node c where c.parent = {id}) then kind else {asked.Kind} end
-                    where id = {id} and not exists (select 1 from member)
-                    """)
+            .Must(there is null ? found : rename)
             .Must($"insert into setup (id, node) values (1, {id}) on conflict (id) do update set node = setup.node where setup.node = {id}")
             .Must($"update organisation_tree set version = version + 1 where id = 1")
             .Must($"""

@@ -16,7 +16,7 @@ internal static partial class FileStaff
     private const int StateMost = 20;
 
     private static readonly TableField State = new(
-        "state", "状态", "state", "(员工|人员|职工|在职|在岗|任职|雇佣|用工|工作|账号|账户|帐号|用户|激活|当前)?(状态|情况)|(employment|account)?(status|state)", "是否在[职岗]")
+        "state", "状态", "state", "(员工|人员|职工|在职|在岗|任职|雇佣|用工|工作|账号|账户|帐号|用户|激活|当前)?(状态|情况)|(employment|account)?(status|state)", "是否(在[职岗]|已?离职)")
     {
         Fits = static cell => cell.Length > 1 && cell is not ("正式" or "实习" or "试用") && IsGone(cell) is not null,
         IsKnownByValues = true,
@@ -42,10 +42,22 @@ internal static partial class FileStaff
             using var stream = File.OpenRead(path);
             using var file = TableFile.Open(stream);
             var reading = new TableReading(file, Kind, new TableChoices { Columns = [.. Choices(columns).OfType<ColumnChoice>()] });
-            var states = new HashSet<string>();
+            // The people of a sheet that is not read would seem to have left.
+            reading.NeedEverySheetWith(RosterColumn.Name);
+            var (states, gone) = (new HashSet<string>(), new Dictionary<string, bool>());
             foreach (var row in reading.Records())
             {
-                Read(row, reading, states, today, take);
+                Read(row, reading, states, today, employee =>
+                {
+                    if (!gone.TryAdd(employee.StaffNumber, employee.IsDisabled) && gone[employee.StaffNumber] != employee.IsDisabled)
+                    {
+                        reading.Note(
+                            "state-both", "{n} 个工号既列为在职又列为已离开，按在职计", "工号 that are listed as present and as gone count as present: {n}",
+                            TableReading.PlaceOf(row));
+                    }
+
+                    take(employee);
+                });
             }
 
             var preview = reading.Preview().WithoutCells();
@@ -82,9 +94,9 @@ internal static partial class FileStaff
             return;
         }
 
-        // 是 and 否 mean something only under a heading that asks.
+        // 是 and 否 answer a heading such as 是否在职 or 是否离职.
         var isGone = state.Length == 0 ? false
-            : state is "是" or "否" ? row.Sheet.HeadingOf(State).Contains("是否在", StringComparison.Ordinal) ? state == "否" : null
+            : state is "是" or "否" ? IsGone(TableText.Squeeze(row.Sheet.HeadingOf(State)).Replace("是否", "", StringComparison.Ordinal)) ^ (state == "否")
             : IsGone(state);
         var word = TableText.Shorten(state, StateMost);
         word = states.Contains(word) || (states.Count < StatesListed && states.Add(word)) ? word : "…";
@@ -110,7 +122,11 @@ internal static partial class FileStaff
     // Somebody who was hired again has an old day of leaving beside their state.
     private static string StateOf(TableRecord row, DateOnly today) => row.Plain(State) is { Length: > 0 } state ? state
         : TableDate.Read(row.Plain(Left))?.Last < today ? "离职"
-        : IsGone(row.Sheet.Name) == true ? row.Sheet.Name : "";
+        : row.Sheet.Sections.TakeLast(1).Append(row.Sheet.Name).Concat(row.Sheet.Titles.Take(1)).Select(static it => Leavers().Match(it))
+            .FirstOrDefault(static it => it.Success)?.Groups[1].Value ?? "";
+
+    [GeneratedRegex(@"(?<![含及和、]|在职.*)(离职|离?退休)(?=人员|员工|职工|名单|$)")]
+    private static partial Regex Leavers();
 
     private static bool? IsGone(string state) => Gone().IsMatch(state) ? true : Present().IsMatch(state) ? false : null;
 

@@ -74,7 +74,7 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
     {
         SheetSkip.Empty => Say("它是空的", "it is empty"),
         SheetSkip.Hidden => Say("它是隐藏的", "it is hidden"),
-        SheetSkip.Named => Say("从名称看不是要导入的内容", "its name says that it lists something else"),
+        SheetSkip.Named => Say("从名称或标题看不是要导入的内容", "its name or title says that it lists something else"),
         SheetSkip.Headings => Say("没有找到需要的表头", "it lacks the headings that are needed"),
         _ => Say("已指定跳过", "it was left out"),
     };
@@ -87,6 +87,7 @@ public sealed class PreviewText(TablePreview preview, bool chinese)
         LineKind.Unfilled => Say("没有填写", "not filled in"),
         LineKind.Total => Say("合计", "total"),
         LineKind.Signature => Say("签名", "signature"),
+        LineKind.Aside => Say("在不导入的小标题下", "in a section that is not imported"),
         LineKind.Note => Say("说明", "note"),
         _ => Say("已指定跳过", "left out"),
     };

@@ -6,7 +6,6 @@ namespace Grains.Tables;
 /// <summary>What a cell says about time: a day, or all days of a month, a quarter or a year.</summary>
 public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
 {
-    private const string Numerals = "〇一二三四五六七八九";
     /// <summary>Spreadsheets count days from here, for all days after February 1900.</summary>
     private static readonly DateOnly SerialZero = new(1899, 12, 30);
 
@@ -29,8 +28,8 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
             return null;
         }
 
-        var text = Digits(WithoutNoise(TimeOfDay().Replace(tidy, "")));
-        if (YearFirst().Match(text) is { Success: true } parts)
+        var text = TableText.Digits(WithoutNoise(TimeOfDay().Replace(tidy, "")));
+        if (YearFirst().Match(LastCentury().Replace(text, "19")) is { Success: true } parts)
         {
             return Of(Number(parts, "y"), Number(parts, "m"), parts.Groups["d"].Success ? Number(parts, "d") : null);
         }
@@ -97,25 +96,19 @@ public readonly partial record struct TableDate(DateOnly First, DateOnly Last)
         text.Length > 15 && double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number)
             ? number.ToString("G15", CultureInfo.InvariantCulture) : text;
 
-    // 一九九八年十二月二十日 becomes 1998年12月20日.
-    private static string Digits(string text) => ChineseNumber().Replace(text, static match =>
-    {
-        var digits = string.Concat(match.Value.Select(static it => it == '十' ? it : (char)('0' + Math.Max(0, Numerals.IndexOf(it)))));
-        return digits.Split('十') is [var tens, var ones] ? $"{(tens == "" ? "1" : tens)}{(ones == "" ? "0" : ones)}" : digits;
-    });
-
     private static int Number(Match match, string group) => int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(@"[ T]+(上午|下午)? ?[0-9]{1,2}:[0-9]{2}(:[0-9]{2}(\.[0-9]+)?)? ?([AP]M|Z|[+-][0-9]{2}:?[0-9]{2})?$")]
     private static partial Regex TimeOfDay();
 
-    [GeneratedRegex("[〇○零一二三四五六七八九十]+")]
-    private static partial Regex ChineseNumber();
+    /// <summary>98.07: no day or month is that large, and no date in a table is before 1932.</summary>
+    [GeneratedRegex("^(?=(3[2-9]|[4-9][0-9])[-/.年][0-9]{1,2}([-/.月]|$))")]
+    private static partial Regex LastCentury();
 
     [GeneratedRegex("""
         ^(?<y>[0-9]{4})
         ( (?<m>[0-9]{2})(?<d>[0-9]{2})?
-        | \ *[-–—/.。、·年\ ]\ *(?<m>[0-9]{1,2})(\ *[-–—/.。、·月\ ]\ *(?<d>[0-9]{1,2})\ *[日号]?|\ *(月份?|\.))? )
+        | \ *[-–—/.。、·年\ ]\ *(?<m>[0-9]{1,2})(\ *[-–—/.。、·月\ ]\ *(?<d>[0-9]{1,2})\ *[日号.]?|\ *(月份?|\.))? )
         [底末]?([之以]?前|起)?$
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex YearFirst();

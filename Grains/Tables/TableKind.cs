@@ -51,8 +51,12 @@ public sealed record TableKind(int RowsMost, params TableShape[] Shapes)
 {
     public IReadOnlyList<TableField> Fields { get; } = [.. Shapes.SelectMany(static it => it.Needs.Concat(it.Takes)).Distinct()];
 
-    /// <summary>Words in the name of a sheet that is only read on request, such as 已转出.</summary>
-    public IReadOnlyList<string> NotSheets { get; init; } = [];
+    /// <summary>Words in the name or title of a sheet, or in a section line, above records that are only read on request: 已转出.</summary>
+    public IReadOnlyList<string> Aside { get; init; } = [];
+
+    /// <summary>不含转出 and 转入转出 head an ordinary list.</summary>
+    internal bool SetsAside(string caption) => Aside.Any(word => caption.Contains(word, StringComparison.Ordinal))
+        && !caption.Contains('含') && !caption.Contains("转入", StringComparison.Ordinal);
 
     /// <summary>By its id, its name, or any of its headings.</summary>
     public TableField? Field(string name) =>

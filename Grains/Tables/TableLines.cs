@@ -58,14 +58,14 @@ internal static partial class TableLines
         if (column == headings.ColumnOf(key))
         {
             // A name alone is a record; a sentence or the name of a branch in its place is not.
-            return column > 0 || key.Fits is null || key.Fits(label) ? null
-                : Section().IsMatch(label) ? LineKind.Section
-                : Day().IsMatch(label) ? LineKind.Signature
+            return key.Fits is null || IsSerial(row, 0, headings) || (key.Fits(label) && !Section().IsMatch(label)) ? null
+                : Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
                 : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
+                : Section().IsMatch(label) ? LineKind.Section
                 : null;
         }
 
-        return Day().IsMatch(label) ? LineKind.Signature
+        return Day().IsMatch(label) || Signer().IsMatch(label) ? LineKind.Signature
             : above == LineKind.Note || Sentence().IsMatch(label) ? LineKind.Note
             : !IsSerial(row, 0, headings) && !label.EndsWith(')') && headings.FieldOf(column)?.Fits?.Invoke(label) == true ? null
             : column <= 1 && !IsSerial(row, 0, headings) && !Number().IsMatch(label) ? LineKind.Section
@@ -96,8 +96,11 @@ internal static partial class TableLines
     [GeneratedRegex(@"^([0-9〇一二三四五六七八九十_]*年[0-9一二三四五六七八九十_]*月[0-9一二三四五六七八九十_]*日?|[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})$")]
     private static partial Regex Day();
 
-    [GeneratedRegex(@"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$")]
+    [GeneratedRegex(@"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$")]
     private static partial Regex Section();
+
+    [GeneratedRegex("(书记|委员|负责人)$")]
+    private static partial Regex Signer();
 
     [GeneratedRegex(@"[。;!]|^[0-9]{1,2}[.、]\D{8}|^.{30}")]
     private static partial Regex Sentence();

@@ -34,7 +34,7 @@ public enum SheetSkip
 {
     Empty,
     Hidden,
-    /// <summary>Its name says that it lists something else, such as those who left.</summary>
+    /// <summary>Its name or title says that it lists something else, such as those who left.</summary>
     Named,
     /// <summary>It lacks the column by which a record is recognised.</summary>
     Headings,
@@ -64,6 +64,8 @@ public enum LineKind
     Total,
     Signature,
     Note,
+    /// <summary>It stands in a section that lists something else, such as those who left.</summary>
+    Aside,
     Chosen,
 }
 

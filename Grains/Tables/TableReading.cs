@@ -103,6 +103,12 @@ public sealed class TableReading
         where !sheet.Has(field)
         select TableProblem.MissingColumn(sheet.HeadingLine, field) with { Sheet = sheet.Name });
 
+    /// <summary>A problem for each sheet that has this column but lacks a needed one, where a part of the records would mislead.</summary>
+    public void NeedEverySheetWith(TableField field) => Problems.AddRange(
+        from sheet in _all
+        where Sheets.Count > 0 && sheet is { Skipped: SheetSkip.Headings, HasHeadings: true } && sheet.Has(field)
+        select TableProblem.MissingColumn(sheet.HeadingLine, _kind.Shapes[0].Key) with { Sheet = sheet.Name });
+
     /// <summary>Counts one more case of something that the import assumes or does. <c>{n}</c> stands for the count.</summary>
     /// <param name="item">Whom or what it concerns.</param>
     public void Note(string kind, string zh, string en, string? item = null)
@@ -157,7 +163,8 @@ public sealed class TableReading
         foreach (var sheet in Sheets)
         {
             Problems.AddRange(sheet.Doubled.Select(field => new TableProblem(
-                sheet.HeadingLine, "column-doubled", $"有两列“{field.Zh}”，请只留一列", $"two columns are headed {field.Zh}; keep one")
+                sheet.HeadingLine, "column-doubled", $"有两列“{field.Zh}”：多余的请改为不导入；如果是左右两栏，请把右栏移到左栏下面",
+                $"two columns are headed {field.Zh}: leave one out, or move the second block of the table below the first")
             { Sheet = sheet.Name, Field = field.Id }));
             if (!sheet.HasHeadings)
             {

@@ -14,6 +14,7 @@ public sealed class TableSheet
     private readonly ILookup<int, CellChoice> _corrected;
     private readonly HashSet<int> _leftOut;
     private readonly int _page;
+    private readonly bool _isAskedFor;
     private readonly TableHeadings? _headings;
     private readonly List<TableRow> _top;
     private readonly SortedDictionary<int, TableRow> _shown = [];
@@ -32,13 +33,14 @@ public sealed class TableSheet
         _page = choice?.Page ?? 0;
         _top = [.. table.Rows.Take(TableHeadings.Depth)];
         _headings = _top.Count == 0 ? null : TableHeadings.Find(_top, kind, [.. choices.Columns.Where(it => (it.Sheet ?? Name) == Name)]);
+        Titles = [.. _top.Take(_headings?.First ?? 0).Select(TextOf)];
+        _isAskedFor = choice?.Read == true;
         Skipped = _headings is null ? SheetSkip.Empty
             : choice?.Read == false ? SheetSkip.Chosen
             : choice?.Read is null && table.IsHidden ? SheetSkip.Hidden
-            : choice?.Read is null && kind.NotSheets.Any(word => Name.Contains(word, StringComparison.Ordinal)) ? SheetSkip.Named
+            : choice?.Read is null && Titles.Take(1).Prepend(Name).Any(kind.SetsAside) ? SheetSkip.Named
             : _headings.Shape is null ? SheetSkip.Headings
             : null;
-        Titles = [.. _top.Take(_headings?.First ?? 0).Select(TextOf)];
     }
 
     /// <summary>Empty where the file is one sheet.</summary>
@@ -90,21 +92,23 @@ public sealed class TableSheet
         var headings = _headings!;
         _top.Take(headings.First).ToList().ForEach(it => Pass(it, LineKind.Title));
         LineKind? above = null;
-        var headingRowsLeft = 0;
-        foreach (var row in _table.Rows.Skip(headings.First + headings.Rows).Select(Corrected))
+        var (headingRowsLeft, before) = (0, new TableRow(0, []));
+        foreach (var written in _table.Rows.Skip(headings.First + headings.Rows).Select(Corrected))
         {
+            var row = WithoutDittos(written, before);
             var repeats = MayBeHeadings(row, above) ? headings.IsRepeatedIn(row, _kind) : null;
             above = _leftOut.Contains(row.Line) ? LineKind.Chosen
                 : repeats == true || (headingRowsLeft-- > 0 && IsLikeLowerHeadings(row)) ? LineKind.Headings
                 : repeats is null ? TableLines.KindOf(row, headings, above) : null;
             headingRowsLeft = repeats == true ? headings.Rows - 1 : headingRowsLeft;
+            above ??= !_isAskedFor && Sections is [.., var section] && _kind.SetsAside(section) ? LineKind.Aside : null;
             if (above is { } kind)
             {
                 Pass(row, kind);
                 continue;
             }
 
-            Take(row);
+            Take(before = row);
             if (repeats == false)
             {
                 problems.Add(new TableProblem(
@@ -159,11 +163,19 @@ public sealed class TableSheet
     private bool MayBeHeadings(TableRow row, LineKind? above)
     {
         var key = ColumnOf(Shape!.Key);
-        return above is not null || (key < _headings!.Texts.Length && row[key].Length > 0 && _headings.Texts[key].StartsWith(row[key][0]))
+        return above is not (null or LineKind.Aside) || (key < _headings!.Texts.Length && row[key].Length > 0 && _headings.Texts[key].StartsWith(row[key][0]))
             || !Array.Exists(row.Cells, static it => it.AsSpan().ContainsAnyInRange('0', '9'));
     }
 
     private bool IsLikeLowerHeadings(TableRow row) => _top.Skip(_headings!.First + 1).Take(_headings.Rows - 1).Any(it => TextOf(it) == TextOf(row));
+
+    private static TableRow WithoutDittos(TableRow row, TableRow above)
+    {
+        return !Array.Exists(row.Cells, IsDitto) ? row
+            : row with { Cells = [.. row.Cells.Select((cell, column) => IsDitto(cell) ? above[column] : cell)] };
+
+        static bool IsDitto(string cell) => cell.AsSpan().Trim() is "同上" or "同前" or "〃" or "″";
+    }
 
     private TableRow Corrected(TableRow row)
     {

@@ -110,6 +110,13 @@ public sealed class TaskSheet(HubDatabase database, TaskService tasks, Proofs pr
 
         DateOnly? Day()
         {
+            var cell = row.Plain(Deadline);
+            if (cell.Length > 0 && TableDate.Read(cell) is null && Deadlines.LastDay(cell, row.Sheet.Titles) is { } last)
+            {
+                reading.Note("deadline", "{n} 项举措的期限按下面的日期计", "Deadlines that are taken for these days: {n}", $"{cell} → {last:O}");
+                return last;
+            }
+
             var date = row.Date(Deadline, reading.Problems);
             if (date is { IsDay: false })
             {

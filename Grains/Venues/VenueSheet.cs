@@ -102,7 +102,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     private static VenuePlan PlanOf(TableRecord line, CoordinateSystem system, VenuePlan before, TableReading reading)
     {
         reading.Problems.AddRange(new[] { Name, Address }.Where(it => line.Plain(it).Length == 0).Select(it => TableProblem.Blank(line.Line, it)));
-        var seats = line.Plain(Seats) is { Length: > 0 } cell ? Number(Seats, cell.TrimEnd('个', '人', '座', '席', ' '), int.MaxValue, isWhole: true) : before.Seats;
+        var seats = line.Plain(Seats) is { Length: > 0 } cell ? Number(Seats, cell.Trim('约', '个', '人', '座', '席', ' '), int.MaxValue, isWhole: true) : before.Seats;
         return before with
         {
             Name = line.Text(Name),

@@ -46,6 +46,10 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         (await _branch.DecideAsync(confirm: true, claims)).Expect(HttpStatusCode.NoContent);
 
         Assert.Equal("confirmed", await StateAsync(ticket));
+        Assert.Equal(2, await NotJoinedAsync());
+        await ClaimAsync("卢博", first.Phone!);
+        Assert.Equal("active", Assert.Single(await _branch.ClaimsAsync()).Text("verdict"));
+        (await _branch.DecideAsync(confirm: false, await _branch.ClaimsAsync())).Expect(HttpStatusCode.NoContent);
         Assert.Equal(
             first.Id, (await _phone.SendAsync("/api/join/claim/enter", new { ticket })).Expect(HttpStatusCode.OK).Json.Text("member"));
         (await _phone.SendAsync("/api/join/claim/enter", new { ticket })).Expect(HttpStatusCode.NotFound);
@@ -53,6 +57,13 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         Assert.Empty(await _branch.ClaimsAsync());
         var database = hub.Services.GetRequiredService<HubDatabase>();
         Assert.Equal(_branch.Secretary.Id, await database.First<string>($"select {DuesLock.Issuer(first.Id)}"));
+        Assert.Equal(0, await NotJoinedAsync());
+
+        async Task<int> NotJoinedAsync()
+        {
+            var turnout = (await _branch.JoiningAsync()).GetProperty("turnout");
+            return turnout.GetProperty("people").GetInt32() - turnout.GetProperty("joined").GetInt32();
+        }
     }
 
     [Fact]
@@ -100,6 +111,7 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         var (deputy, active, reset) =
             (await _branch.AddAsync("沈行莹", Role.Deputy), await _branch.AddAsync("卢博"), await _branch.AddAsync("何静"));
         await _branch.AddAsync("罗健");
+        await _branch.AddAsync("吴桐", hasPhone: false);
         await _branch.AddAsync("王芳");
         await _branch.AddAsync("王芳");
         (await _branch.Officer.PostAsync($"/api/members/{reset.Id}/code")).Expect(HttpStatusCode.OK);
@@ -109,6 +121,7 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
             ["卢博"] = (active.Phone!, "active"),
             ["何静"] = (reset.Phone!, "active"),
             ["罗健"] = (NewBranch.NewPhone(), "otherPhone"),
+            ["吴桐"] = (deputy.Phone!, "phoneTaken"),
             ["王芳"] = (NewBranch.NewPhone(), "namesakes"),
             ["路人"] = (active.Phone!, "unknown"),
         };

@@ -18,7 +18,7 @@ public sealed class OfficialDocumentTests
         Assert.Contains(new DroppedCount(Dropped.Letterhead, 1), text.Dropped);
     }
 
-    /// <param name="lines">With | between them. ! is red, ^ centred and large, ~ centred in the size of the text.</param>
+    /// <param name="lines">With | between them. ! is red, * as large in black, ^ centred and large, ~ centred in the size of the text.</param>
     [Theory]
     [InlineData("^关于开展冬季安全生产|^专题学习的通知", Notice, "")]
     [InlineData("~关于开展冬季|~安全生产专题学习|~的通知", Notice, "")]
@@ -26,6 +26,8 @@ public sealed class OfficialDocumentTests
         "000012|机密★1年|特 急|青党字[2026]第3号　　签发人：林望舒")]
     [InlineData("^中共远山集团委员会|^远山集团有限公司|^文件|~远党发（２０２６）１号||^" + Notice, Notice, "远党发（２０２６）１号")]
     [InlineData("^远山集团党委组织部文件|^" + Notice, Notice, "")]
+    [InlineData("*中共远山集团委员会组织部|^" + Notice, Notice, "")]
+    [InlineData("*党建工作简报|~第12期|党委办公室 2026年12月1日|^冬天里的一把火", "冬天里的一把火", "第12期|党委办公室 2026年12月1日")]
     [InlineData("!远山集团党委办公室|远党办函【2026】7号|关于开展冬季安全生产|专题学习的通知", Notice, "远党办函【2026】7号")]
     [InlineData("!党建工作简报|~第 3 期|~党委办公室编 2026年12月1日|^冬天里的一把火", "冬天里的一把火", "第 3 期|党委办公室编 2026年12月1日")]
     [InlineData("!远山党委文件|~远党发〔2026〕2号|^中共远山集团委员会|^关于印发《党费管理办法》|^的通知", "中共远山集团委员会关于印发《党费管理办法》的通知", "远党发〔2026〕2号")]
@@ -71,15 +73,15 @@ public sealed class OfficialDocumentTests
     }
 
     private static string WordLine(string line) => $"""
-        <w:p><w:pPr>{(line is ['!' or '^' or '~', ..] ? """<w:jc w:val="center"/>""" : "")}</w:pPr><w:r><w:rPr>
+        <w:p><w:pPr>{(line is ['!' or '*' or '^' or '~', ..] ? """<w:jc w:val="center"/>""" : "")}</w:pPr><w:r><w:rPr>
         <w:color w:val="{(line is ['!', ..] ? "FF0000" : "auto")}"/><w:sz w:val="{SizeOf(line)}"/>
-        </w:rPr><w:t>{line.TrimStart('!', '^', '~')}</w:t></w:r></w:p>
+        </w:rPr><w:t>{line.TrimStart('!', '*', '^', '~')}</w:t></w:r></w:p>
         """;
 
     private static string HtmlLine(string line) => $"""
-        <p{(line is ['!' or '^' or '~', ..] ? " align=center" : "")}><span style="font-size:{SizeOf(line) / 2}.0pt;
-        color:{(line is ['!', ..] ? "red" : "black")}">{line.TrimStart('!', '^', '~')}</span></p>
+        <p{(line is ['!' or '*' or '^' or '~', ..] ? " align=center" : "")}><span style="font-size:{SizeOf(line) / 2}.0pt;
+        color:{(line is ['!', ..] ? "red" : "black")}">{line.TrimStart('!', '*', '^', '~')}</span></p>
         """;
 
-    private static int SizeOf(string line) => line switch { ['!', ..] => 72, ['^', ..] => 44, _ => 32 };
+    private static int SizeOf(string line) => line switch { ['!' or '*', ..] => 72, ['^', ..] => 44, _ => 32 };
 }

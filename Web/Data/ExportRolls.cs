@@ -113,7 +113,7 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
             foreach (var one in some)
             {
                 yield return withheld.Contains(one.Person.Id)
-                    ? (one.Person with { Name = RollTable.Withheld, Number = "", Phone = null, JoinedOn = null, Department = null }, [])
+                    ? (one.Person with { Name = RollTable.Withheld, Number = "", Phone = null, JoinedOn = null, StaffNumber = null, Department = null }, [])
                     : one;
             }
         }
@@ -132,7 +132,7 @@ public sealed class ExportRolls(IOrganisationStore organisation, RollQueries peo
             book.Row(RollTable.EnterpriseExample);
             book.Sheet(RollTable.PeopleSheet);
             book.Row(RollTable.PeopleHeader(numbers: true));
-            book.Row([.. RollTable.PersonExample, "", "研发部"]);
+            book.Row([.. RollTable.PersonExample, "", "", "研发部"]);
         }
 
         stream.Position = 0;

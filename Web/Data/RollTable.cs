@@ -22,7 +22,7 @@ public static class RollTable
 
     private static readonly string[] Header = ["组织路径", "姓名", "类别", "手机", "入党日期", "组织关系", "职务"];
 
-    public static string[] PeopleHeader(bool numbers) => numbers ? [.. Header, "登记号码", "部门"] : [.. Header, "部门"];
+    public static string[] PeopleHeader(bool numbers) => numbers ? [.. Header, "登记号码", "工号", "部门"] : [.. Header, "工号", "部门"];
 
     public static object[] Cells(ExportNode node, IReadOnlyDictionary<string, ExportNode> nodes) =>
     [
@@ -51,7 +51,7 @@ public static class RollTable
             RosterWords.Of(person.Relation), posts,
         ];
         object[] number = numbers ? [guarded && person.Number.Length > 0 ? $"'{person.Number}" : person.Number] : [];
-        return [.. cells, .. number, person.Department ?? ""];
+        return [.. cells, .. number, guarded && person.StaffNumber is ['0', ..] ? $"'{person.StaffNumber}" : person.StaffNumber ?? "", person.Department ?? ""];
     }
 
     /// <summary>An example of each sheet, for those who fill one in.</summary>

@@ -20,7 +20,7 @@ public sealed record TreeReach(int Nodes, int Members, int Own, int Children, in
 /// </summary>
 public sealed class TreeService(CommandRunner commands, HubDatabase database, TreeQueries tree, IEnumerable<INodeEnds> features) : IFeature
 {
-    private const int RegionMost = 30;
+    internal const int RegionMost = 30;
     /// <summary>Devices told at once of a change; a bigger one is seen at the next reading.</summary>
     private const int ToldMost = 200;
 

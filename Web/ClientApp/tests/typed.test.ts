@@ -8,10 +8,10 @@ const cells = (text: string) =>
 
 describe('names that are typed', () => {
   it('are parted by lines, commas and spaces, but not inside an aligned name', () => {
-    expect(cells('林望舒、欧阳知秋 沈砚\n1. 卢 博，Li Lei').flat()).toEqual([
+    expect(cells('林望舒、欧阳 知秋 沈砚\n1. 卢 博，Li Lei').flat()).toEqual([
       '姓名',
       '林望舒',
-      '欧阳知秋',
+      '欧阳 知秋',
       '沈砚',
       '卢 博',
       'Li Lei',

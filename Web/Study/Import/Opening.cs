@@ -68,7 +68,8 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
         return count;
     }
 
-    // The name of an issuer may as well be the first line of a title: it is a letterhead in red, with 文件, or above the number.
+    // The name of an issuer may as well be the first line of a title: it is a letterhead in red, with 文件, above the number, or
+    // in another size than the title below it.
     private static bool IsLetterhead(IReadOnlyList<OpeningLine> lines, int at)
     {
         var line = lines[at];
@@ -78,11 +79,12 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
         if (Issuer().IsMatch(line.Compact))
         {
             return line.Look.IsRed || isAboveNumber || line.Compact.EndsWith("文件", StringComparison.Ordinal)
-                || (next is not null && Issuer().IsMatch(next.Compact));
+                || (next is not null && Issuer().IsMatch(next.Compact))
+                || (next is { Look.StandsOut: true } && line.Look.Size != next.Look.Size && next.Compact.StartsWith("关于", StringComparison.Ordinal));
         }
 
         return isAboveNumber && !line.Compact.Contains("关于", StringComparison.Ordinal)
-            && (line.Look.IsRed || line.Compact.EndsWith("文件", StringComparison.Ordinal));
+            && (line.Look.IsRed || Masthead().IsMatch(line.Compact));
     }
 
     private static Opening? TitleAt(IReadOnlyList<OpeningLine> lines, int start, OpeningLine[] letterhead)
@@ -136,6 +138,9 @@ internal sealed partial record Opening(string Title, OpeningLine[] TitleLines, O
     [GeneratedRegex(@"^(?!学习|贯彻|传达|转发|解读|落实|.*关于)(文件|[\p{L}()、]{1,40}"
         + "(委|会|支部|总支|党组|部|厅|局|处|室|院|署|政府|公司|集团|中心|学校|大学|银行|小组|中央|厂)(文件)?)$")]
     private static partial Regex Issuer();
+
+    [GeneratedRegex("(文件|简报|简讯|动态|专报|快报|通讯|信息)$")]
+    private static partial Regex Masthead();
 
     /// <summary>远党发〔2026〕12号, perhaps with the signer beside it, or the issue of a bulletin.</summary>
     [GeneratedRegex(@"^(\p{L}{0,16}[〔\[【(﹝［]\d{4}[〕\]】)﹞］]第?\d{1,5}号|\(?(\d{4}年)?第[\d一二三四五六七八九十]{1,5}[期号]\)?(\(总第\d+期\))?)(签发人?:.*)?$")]

@@ -136,6 +136,9 @@ select {
   color: var(--ink-2);
 }
 .off select {
+  width: 5.25em;
+  min-width: 100%;
+  padding-inline: 2px;
   font-weight: 400;
 }
 input {

@@ -1,4 +1,5 @@
-const HAN = /^\p{Script=Han}$/u
+/** A surname that a space may follow, as in 卢 博 and 欧阳 知秋. */
+const SURNAME = /^(\p{Script=Han}|欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|令狐|夏侯|端木|闻人|申屠)$/u
 const PHONE = /(?:\+?86[ -]?)?1\d{2}[ -]?\d{4}[ -]?\d{4}(?!\d)/g
 
 /**
@@ -28,8 +29,8 @@ function peopleIn(line: string): string[][] {
       if (last && /^[+\d０-９]/.test(word)) last[1] = [last[1], word].filter(Boolean).join('/')
       else if (last && /(书记|委员)$/.test(word)) last[2] = [last[2], word].filter(Boolean).join('、')
       else if (last && /^(预备|正式)$|(党员|积极分子|发展对象)$/.test(word)) last[3] = word
-      // 卢 博 is aligned, and Li Lei is one name.
-      else if (last && open && (HAN.test(last[0]!) || /^[a-z]/i.test(word))) last[0] += ` ${word}`
+      // Li Lei is one name, too.
+      else if (last && open && (SURNAME.test(last[0]!) || /^[a-z]/i.test(word))) last[0] += ` ${word}`
       else if (word !== '姓名') open = people.push([word]) > 0
     }
   }

@@ -45,6 +45,9 @@ async function copy() {
     <div role="status">
       <p class="small" data-testid="console-reached">{{ line }}</p>
       <p v-if="lost" class="tiny quiet" data-testid="console-reasons">{{ reasons }}</p>
+      <p v-if="figures.reasons.some((it) => it.why === 'noChannel')" class="tiny quiet">
+        {{ t('console.openPages') }}
+      </p>
     </div>
     <button type="button" class="button soft slim" data-testid="console-copy-link" @click="copy">
       {{ t(copied ? 'console.copied' : 'console.copyLink') }}

@@ -64,6 +64,7 @@ const words: typeof zh = {
     quietHours: 'in their quiet hours',
     notDelivered: 'message not delivered',
   },
+  openPages: 'People with a page open see the summons, but who has seen it is never shown.',
   copyLink: 'Copy link for the group chat',
   copied: 'Copied. Paste it in the chat',
   copyByHand: 'The browser does not allow copying. Select this text and copy it',

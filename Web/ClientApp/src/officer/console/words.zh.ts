@@ -62,6 +62,7 @@ export default {
     quietHours: '在免打扰时段',
     notDelivered: '消息没有送达',
   },
+  openPages: '开着页面的同志看得到召集，但这里不显示谁看过。',
   copyLink: '复制链接发到群里',
   copied: '已复制，去群里粘贴',
   copyByHand: '浏览器不让复制，请选中这段文字再复制',

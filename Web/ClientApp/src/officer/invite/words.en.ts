@@ -74,6 +74,10 @@ const words: typeof zh = {
       tag: 'Conflict',
       line: 'Several requests name this person. Ask them for their check digits, and turn the others down.',
     },
+    phoneTaken: {
+      tag: 'Somebody else’s phone',
+      line: 'This cannot be confirmed: the roster has this number for another person. Give them a slip.',
+    },
     otherPhone: {
       tag: 'Another phone',
       line: 'This cannot be confirmed. If they have a new number, give them a slip.',

@@ -147,7 +147,7 @@ const words: typeof zh = {
     },
     which: '{state}: {periods}',
     reason: ' ({reason})',
-    settled: '{settled} of {members} settled',
+    settled: '{settled} of {members} not overdue',
     yuan: '¥{sum}',
     about: 'about ¥{sum}',
     withheld: 'Name withheld',

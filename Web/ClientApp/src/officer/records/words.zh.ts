@@ -134,7 +134,7 @@ export default {
     },
     which: '{state}：{periods}',
     reason: '（{reason}）',
-    settled: '{members} 人中 {settled} 人已结清',
+    settled: '{members} 人中 {settled} 人没有欠交',
     yuan: '{sum} 元',
     about: '约 {sum} 元',
     withheld: '姓名不公开',

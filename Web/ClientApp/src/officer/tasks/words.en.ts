@@ -28,7 +28,7 @@ const words: typeof zh = {
   proven: 'Proof: {what}',
   aim: 'target {to}',
   towards: 'from {from} towards {to}',
-  import: 'Import XLSX',
+  import: 'Import a table',
   importLine: 'One measure a line. Those that the book has already are left out.',
   template: 'Download the template',
   read: '{n} measure was read. Please check | {n} measures were read. Please check',

@@ -26,7 +26,7 @@ export default {
   proven: '凭据：{what}',
   aim: '目标 {to}',
   towards: '从 {from} 到目标 {to}',
-  import: '导入 XLSX',
+  import: '导入表格',
   importLine: '一行一项举措。任务书里已有的不会重复导入。',
   template: '下载模板',
   read: '读到 {n} 项举措，请核对',
