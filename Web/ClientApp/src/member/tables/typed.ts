@@ -1,5 +1,6 @@
 /** A surname that a space may follow, as in 卢 博 and 欧阳 知秋. */
-const SURNAME = /^(\p{Script=Han}|欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|令狐|夏侯|端木|闻人|申屠)$/u
+const SURNAME =
+  /^(\p{Script=Han}|欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|令狐|夏侯|端木|闻人|申屠)$/u
 const PHONE = /(?:\+?86[ -]?)?1\d{2}[ -]?\d{4}[ -]?\d{4}(?!\d)/g
 
 /**
