@@ -110,9 +110,6 @@ public abstract partial class LinkSuite
         Assert.Equal(3, run.Gone);
         Assert.Contains("长病", Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None)).Zh, StringComparison.Ordinal);
         Assert.DoesNotMatch("岑溪|沈砚", System.Text.RegularExpressions.Regex.Unescape(run.Stored!));
-        Assert.Equal(1, (await RunAsync("工号,离职日期\n001201,\n001202,2020-01-31\n001203,2999-01-31\n001204,/")).Gone);
-        Assert.Equal(1, (await RunAsync("工号,是否离职\n001201,否\n001202,是\n001203,否\n001204,")).Gone);
-        Assert.Equal(2, (await RunAsync("序号,工号\n1,001201\n2,001202\n离职人员\n3,001203\n4,001204")).Gone);
         const string sheet = """<Worksheet ss:Name="{0}"><Table><Row><Cell><Data>{1}</Data></Cell><Cell><Data>姓名</Data></Cell><Cell><Data>手机</Data></Cell></Row><Row><Cell><Data>001201</Data></Cell></Row></Table></Worksheet>""";
         var half = await RunAsync($"""<Workbook xmlns:ss="urn:schemas-microsoft-com:office:spreadsheet">{Sheet("机关", "工号")}{Sheet("车间", "编号")}</Workbook>""");
         Assert.Equal((RunState.Incomplete, "车间"), (half.State, half.Reading!.Problems[0].Places[0].Sheet));
@@ -121,6 +118,21 @@ public abstract partial class LinkSuite
         static string Sheet(string name, string heading) => sheet.Replace("{0}", name, StringComparison.Ordinal).Replace("{1}", heading, StringComparison.Ordinal);
 
         static string Text(string file) => TableText.Decode(File.ReadAllBytes(OfficeFiles.PathOf(file))).Text;
+    }
+
+    [Theory]
+    [InlineData("工号,离职日期\nD0,\nD1,2020-01-31\nD2,2999-01-31\nD3,/", "D1")]
+    [InlineData("工号,是否离职\nD0,否\nD1,是\nD2,否\nD3,", "D1")]
+    [InlineData("工号,是否在职\nD0,是\nD1,是\nD2,否\nD3,", "D2")]
+    [InlineData("序号,工号\n1,D0\n2,D1\n离职人员\n3,D2\n4,D3", "D2 D3")]
+    public async Task Without_a_state_a_past_day_an_answer_or_a_section_says_who_is_gone(string file, string gone)
+    {
+        await StaffAsync(4);
+
+        await RunAsync(file);
+
+        Assert.Equal(
+            gone.Split(' '), await hub.Database.Query<string>($"select m.staff_number from leaver l join member m on m.id = l.member order by 1"));
     }
 
     [Fact]
