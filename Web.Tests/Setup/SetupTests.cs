@@ -64,7 +64,8 @@ public sealed class SetupTests : IAsyncLifetime
             candidates.EnumerateArray().Select(static it => (it.Text("member"), it.GetProperty("isNamed").GetBoolean())));
         Assert.Equal(Rulebook.RightProbationary.Rule, (await FinishAsync("m-c")).Rule);
         (await CallAsync("secretary", new { member = "m-b", password = "1234567890" })).Expect(HttpStatusCode.BadRequest, "password.weak");
-        Assert.Equal(["secretary"], (await FinishAsync("m-b")).Expect(HttpStatusCode.OK).Json.Texts("offices", "role"));
+        (await FinishAsync("m-b")).Expect(HttpStatusCode.NoContent);
+        Assert.Equal(["secretary"], (await _browser.GetAsync("/api/me")).Json.Texts("offices", "role"));
 
         Assert.Equal(root, (await _hub.Services.GetRequiredService<BooksDirectory>().Map()).Books(root)?.Id);
         (await _browser.GetAsync($"/api/nodes/{root}/funds")).Expect(HttpStatusCode.OK);
@@ -89,7 +90,7 @@ public sealed class SetupTests : IAsyncLifetime
         var root = await NameAsync("华兴机械党支部", "branch");
         await AddAsync(root, named: true);
         // Somebody other than whom the roster names.
-        (await FinishAsync("m-a")).Expect(HttpStatusCode.OK);
+        (await FinishAsync("m-a")).Expect(HttpStatusCode.NoContent);
         Assert.Equal(["m-a"], await Database.Query<string>($"select member from office where role = 'Secretary' and ended_at is null"));
         _hub.Clock.Advance(TimeSpan.FromMinutes(1));
         await _hub.Services.GetRequiredService<RosterWriter>().ImportAsync(new RosterPlan([], [Row("later", 4, root)], []));

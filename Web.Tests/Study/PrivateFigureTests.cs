@@ -16,8 +16,8 @@ public sealed class PrivateFigureTests
         var telling = Routes.Where(static route => Names(route.Operation["responses"], []).Any(static name => name is "points" or "heard" or "mistakes")).ToList();
 
         Assert.Equal(
-            ["/api/me", "/api/me/own", "/api/me/reading", "/api/points", "/api/sign-in", "/api/sign-in/second-step",
-                "/api/study/quiz", "/api/study/quiz/answer", "/api/study/quiz/mistakes", "/api/today/cards"],
+            ["/api/join/claim/enter", "/api/join/slip/accept", "/api/me", "/api/me/own", "/api/me/reading", "/api/points", "/api/sign-in",
+                "/api/sign-in/second-step", "/api/study/quiz", "/api/study/quiz/answer", "/api/study/quiz/mistakes", "/api/today/cards"],
             telling.Select(static route => route.Path).Order(StringComparer.Ordinal));
         Assert.All(telling, static route => Assert.DoesNotContain("member", Inputs(route.Operation)));
     }

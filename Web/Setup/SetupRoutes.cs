@@ -7,7 +7,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Api;
-using Web.Api.Views;
 using Web.Data;
 using Web.Import;
 using Web.Live.Wire;
@@ -53,9 +52,9 @@ public sealed class SetupRoutes : IRoutes
     private static async Task<IResult> IntoRootAsync(SetupService setup, Func<Importer, Task<IResult>> work) =>
         await setup.Root() is { } root ? await work(new Importer(Officer: null, root.Id)) : Answers.Refused(Rulebook.Invalid);
 
-    private static async Task<Answer<MeView>> Finish(
+    private static async Task<Answer> Finish(
         FirstSecretaryRequest asked, HttpContext context, SetupService setup, MemberQueries members, FirstPasswords passwords,
-        SignInDesk desk, MeReader me, CancellationToken cancellation)
+        SignInDesk desk, CancellationToken cancellation)
     {
         if (await members.Profile(asked.Member ?? "", cancellation) is not { } profile)
         {
@@ -65,7 +64,7 @@ public sealed class SetupRoutes : IRoutes
         var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) => policy.Advise(password, profile));
         return refused is not null ? refused
             : await setup.Finish(profile.Id, hash) is { } refusal ? refusal
-            : await me.AnswerAsync(await desk.AdmitAsync(context, profile.Id, hash, asked.Device), cancellation);
+            : Answers.Done((await desk.AdmitAsync(context, profile.Id, hash, asked.Device)).Refusal);
     }
 
     private static async Task<SetupView> ProgressAsync(SetupService setup) =>
