@@ -49,6 +49,18 @@ public sealed class SavedPageTests
         Assert.Equal(("冬季安全", "消防通道。"), (text.Title, text.Body));
     }
 
+    [Theory]
+    [InlineData("<div>当前位置：首页</div><h1>冬训开班</h1><div>【字体：大 中 小】</div><div class=TRS_Editor><p>甲。</p><p>乙。</p></div>【打印本页】")]
+    [InlineData("<h1>远山党建网</h1><article><h2>冬训开班</h2><p>甲。</p><p>乙。</p><footer>分享到</footer></article>")]
+    [InlineData("<div class=nav><a href=/>首页</a></div><h1>冬训开班</h1><p>甲。</p><p>乙。</p><div id=footer>版权所有</div>")]
+    public async Task An_article_of_a_site_is_read_without_its_frame_and_says_so(string page)
+    {
+        var text = await ImportAsync(Encoding.UTF8.GetBytes($"<html><title>冬训开班_远山党建网</title>{page}"), "page.html");
+
+        Assert.Equal(("冬训开班", "甲。\n乙。"), (text.Title, text.Body));
+        Assert.Contains(new DroppedCount(Dropped.PageFrame, 1), text.Dropped);
+    }
+
     [Fact]
     public async Task A_saved_page_keeps_the_pictures_that_it_holds_and_names_the_others()
     {

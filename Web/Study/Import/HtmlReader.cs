@@ -85,7 +85,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     private void Read(string html)
     {
         var document = Parse(html);
-        var article = WeChatArticle.In(document);
+        var article = PageArticle.In(document);
         var title = article?.Title ?? PlainText.Clean(document.Title);
         var fits = PlainText.CodePoints(title) <= StudyRules.TitleCodePoints;
         prose.Title = fits ? title : "";
