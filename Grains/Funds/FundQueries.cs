@@ -41,7 +41,14 @@ public sealed record BooksView(
 /// <summary>An organisation's funds.</summary>
 /// <param name="PreTaxLimit">1 % of this year's wages, once they are entered.</param>
 public sealed record FundsView(
-    MoneyDesk Desk, BalanceLine[] Balances, IReadOnlyList<Allocation> Allocations, NodeAmount[] Cash, long? PreTaxLimit, long PreTaxUsed, BooksView? Books);
+    MoneyDesk Desk, BalanceLine[] Balances, IReadOnlyList<Allocation> Allocations, NodeAmount[] Cash, long? PreTaxLimit, long PreTaxUsed, BooksView? Books)
+{
+    /// <summary>There are books one level up, of which it can ask money.</summary>
+    public bool HasAbove { get; init; }
+
+    /// <summary>There is an organisation below it to give money to.</summary>
+    public bool HasBelow { get; init; }
+}
 
 /// <summary>党费公开: one organisation's year, without names.</summary>
 /// <param name="Committee">Members' dues are paid into a committee's balance, so a branch's report does not hold them.</param>
@@ -106,7 +113,10 @@ public sealed class FundQueries(HubDatabase database, BooksDirectory directory, 
             DeskOf(rights, node), [.. lines], await Allocations($"(a.node = {node.Id} or a.target = {node.Id})"),
             [.. books?.Cash().Where(it => rights.Serves(it.Node) && map.Upwards(it.Node).Contains(node)) ?? []],
             wages is null ? null : Money.Share(wages.Value, 1, 100), books?.Balances.Spent(FundSource.PreTax, Today.Year) ?? 0,
-            books?.Id == node.Id && rights.Serves(id) ? await Details(books) : null);
+            books?.Id == node.Id && rights.Serves(id) ? await Details(books) : null)
+        {
+            HasAbove = map.Above(node.Id) is not null, HasBelow = lines.Count > 1,
+        };
     }
 
     /// <summary>What waits comes first, then the newest.</summary>

@@ -68,7 +68,8 @@ public sealed class SetupTests : IAsyncLifetime
         Assert.Equal(["secretary"], (await _browser.GetAsync("/api/me")).Json.Texts("offices", "role"));
 
         Assert.Equal(root, (await _hub.Services.GetRequiredService<BooksDirectory>().Map()).Books(root)?.Id);
-        (await _browser.GetAsync($"/api/nodes/{root}/funds")).Expect(HttpStatusCode.OK);
+        var funds = (await _browser.GetAsync($"/api/nodes/{root}/funds")).Expect(HttpStatusCode.OK).Json;
+        Assert.Equal((false, false), (funds.GetProperty("hasAbove").GetBoolean(), funds.GetProperty("hasBelow").GetBoolean()));
         Assert.Equal("""{"needed":false}""", (await _browser.GetAsync("/api/setup")).Text);
         (await FinishAsync("m-a")).Expect(HttpStatusCode.NotFound, "setup.link");
         Assert.Null(await Links.Issue(alone: true));

@@ -30,12 +30,13 @@ const showsGifts = ref(false)
 
 const kinds = computed(() => {
   const { finance, leads, committee } = funds.data!.desk
+  const { hasAbove, hasBelow } = funds.data!
   const may = {
     spend: finance || leads,
     income: finance,
-    ask: finance || leads,
-    allocate: committee && (finance || leads),
-    return: committee && finance,
+    ask: hasAbove && (finance || leads),
+    allocate: committee && hasBelow && (finance || leads),
+    return: committee && hasBelow && finance,
     wages: committee && finance,
     handover: finance,
   }
