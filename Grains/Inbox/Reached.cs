@@ -79,7 +79,7 @@ internal sealed record OpenCall(
             return Progress.Told;
         }
 
-        if (Turn is not { } turn || IsSilenced)
+        if (Turn is not { } turn || IsSilenced || !(Joined || Known || Texted))
         {
             return Progress.Lost;
         }

@@ -100,6 +100,9 @@ public sealed partial class MeetingRecordTests
         await Do(secretary, "/api/gatherings", new { id, node = secretary.Node, subtree = false, type = "flash", topic = "第一次" });
         await Come(id, secretary);
         Assert.Equal([absent[0].Name], Marked(await Read(secretary, $"{id}/roster", "lines")));
+        var filtered = await Read(secretary, $"{id}/roster?only=notJoined", "lines");
+        Assert.Equal(absent[0].Name, Assert.Single(filtered.EnumerateArray()).GetProperty("name").GetString());
+        Assert.Contains("""{"why":"notJoined","count":1}""", (await Get(secretary, $"{id}/reached?detail=true")).Text, StringComparison.Ordinal);
 
         await hub.SubmitAsync(id, new Close(await As(secretary)));
         if (closedBeforeUpgrade)

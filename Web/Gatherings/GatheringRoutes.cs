@@ -105,7 +105,7 @@ public sealed class GatheringRoutes : IRoutes
         Presence? wanted = only switch
         {
             "present" => Presence.Present,
-            "absent" => Presence.Absent,
+            "absent" or "notJoined" => Presence.Absent,
             "excused" => Presence.Excused,
             _ => null,
         };
@@ -118,7 +118,7 @@ public sealed class GatheringRoutes : IRoutes
             return refusal;
         }
 
-        var page = await rosters.Page(entrance!, after ?? 0, wanted, q, cancellation);
+        var page = await rosters.Page(entrance!, after ?? 0, wanted, q, only == "notJoined", cancellation);
         return new RosterPageView(Array.ConvertAll(page.Lines, RosterLineView.Of), page.Next, page.Counts);
     }
 

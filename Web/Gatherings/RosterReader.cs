@@ -15,10 +15,11 @@ public sealed class RosterReader(
     NotJoinedQueries notJoined) : IFeature
 {
     /// <param name="search">Part of a name; whose name is withheld is found by none.</param>
-    public async Task<RosterPage> Page(Entrance entrance, int after, Presence? only, string? search, CancellationToken cancellation)
+    public async Task<RosterPage> Page(
+        Entrance entrance, int after, Presence? only, string? search, bool onlyNotJoined, CancellationToken cancellation)
     {
         var page = await Read(entrance, after, only, cancellation);
-        if (string.IsNullOrWhiteSpace(search))
+        if (string.IsNullOrWhiteSpace(search) && !onlyNotJoined)
         {
             return page;
         }
@@ -26,7 +27,8 @@ public sealed class RosterReader(
         var found = new List<RosterStatus>();
         for (; ; page = await Read(entrance, page.Next.Value, only, cancellation))
         {
-            found.AddRange(page.Lines.Where(line => line.Line.Name.Contains(search.Trim(), StringComparison.OrdinalIgnoreCase)));
+            found.AddRange(page.Lines.Where(line =>
+                (line.NotJoined || !onlyNotJoined) && line.Line.Name.Contains(search?.Trim() ?? "", StringComparison.OrdinalIgnoreCase)));
             if (page.Next is null || found.Count >= RoomLimits.RosterPage)
             {
                 return page with { Lines = [.. found] };

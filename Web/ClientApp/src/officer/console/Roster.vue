@@ -23,7 +23,7 @@ const props = defineProps<{
   reach?: ReachView
 }>()
 defineEmits<{ remind: [member: string] }>()
-const FILTERS: RosterFilter[] = ['absent', 'present', 'excused', 'all']
+const FILTERS: RosterFilter[] = ['absent', 'notJoined', 'present', 'excused', 'all']
 const { t, term, count, clock } = useFormat()
 const now = useNow()
 const { filter, search, shown, next, refusal, busy, load } = props.roster
@@ -76,7 +76,7 @@ function about(it: RosterLine): string {
     <div class="head">
       <select v-model="filter" class="input" :aria-label="t('console.filter')" data-testid="roster-filter">
         <option v-for="it in FILTERS" :key="it" :value="it">
-          {{ it === 'all' ? t('console.all') : term('presence', it) }}
+          {{ it === 'all' || it === 'notJoined' ? t(`console.${it}`) : term('presence', it) }}
         </option>
       </select>
       <input

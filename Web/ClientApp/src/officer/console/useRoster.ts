@@ -5,7 +5,7 @@ import type { Counts, Presence, Refusal, RosterLine, Seat } from '@/shared/api/w
 import { useEvent } from '@/shared/live/useEvent'
 import { useLive } from '@/shared/stores/live'
 
-export type RosterFilter = 'all' | Presence
+export type RosterFilter = 'all' | 'notJoined' | Presence
 const TYPING_MS = 250
 const AGAIN_MS = 15_000
 /** So long the hub calls nobody a second time. */
@@ -16,6 +16,7 @@ export const isReminded = (line: RosterLine, now: number) =>
   line.presence === 'absent' && now - (line.remindedAt ?? 0) < ONCE_MS
 
 export function matches(line: RosterLine, filter: RosterFilter, search: string): boolean {
+  if (filter === 'notJoined') return !!line.notJoined && matches(line, 'absent', search)
   // Somebody who is only invited is never absent.
   if (filter === 'absent' && !line.expected) return false
   return (filter === 'all' || line.presence === filter) && line.name.includes(search)

@@ -7,6 +7,7 @@ const words: typeof zh = {
   order: 'Proceedings',
   roster: 'Seats',
   filter: 'Filter',
+  notJoined: 'Not joined yet',
   all: 'All',
   search: 'Find by name',
   began: 'Began at {t} with {n} people here',

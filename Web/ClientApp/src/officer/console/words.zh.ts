@@ -5,6 +5,7 @@ export default {
   order: '进程',
   roster: '座席',
   filter: '筛选',
+  notJoined: '还没加入',
   all: '全部',
   search: '按姓名查找',
   began: '{t} 开始，{n} 人在座',

@@ -13,7 +13,7 @@ export const readLog = (id: string, after: number, count: number) =>
   }>
 export const readVersions = (id: string, seq: number) =>
   get('/api/gatherings/{id}/messages/{seq}/versions', { id, seq })
-export const readRoster = (id: string, only?: Presence, after?: number, q?: string) =>
+export const readRoster = (id: string, only?: Presence | 'notJoined', after?: number, q?: string) =>
   get('/api/gatherings/{id}/roster', { id, only, after, q })
 export const readReached = (id: string) => get('/api/gatherings/{id}/reached', { id, detail: true })
 export const readTimeline = (id: string) => get('/api/gatherings/{id}/timeline', { id })
