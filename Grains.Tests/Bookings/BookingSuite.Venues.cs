@@ -173,6 +173,19 @@ public abstract partial class BookingSuite
             (await queries.Read($"v.node = {_committee.Id}")).Select(static it => (it.Plan.Kind, it.Plan.Address, it.Plan.Phone, it.Plan.Seats)).OrderBy(static it => it.Seats));
     }
 
+    [Theory]
+    [InlineData("经度,纬度", "116°18′36″,北纬39度58分48秒", "周一至周五 8:30-12:00，14:00-17:00")]
+    [InlineData("经纬度", "116.31，39.98", "上午8点半至下午5点")]
+    [InlineData("坐标", "39.98N 116.31E", "上午8:30-11:30 下午2:00-5:00")]
+    public async Task A_list_of_venues_may_write_coordinates_and_hours_in_its_own_way(string headings, string position, string hours)
+    {
+        var file = TableFile.Of($"名称,地址,{headings},开放时间\n河畔驿站,示例路,{position},{hours}");
+        Assert.Null((await Get<VenueSheet>().Import(_keeper, NewId, _committee.Id, CoordinateSystem.Wgs84, file)).Refusal);
+
+        var plan = Assert.Single(await Get<VenueQueries>().Read($"v.node = {_committee.Id}")).Plan;
+        Assert.Equal((new Coordinates(CoordinateSystem.Wgs84, 39.98, 116.31), 510, 1_020), (plan.Position, plan.Opens, plan.Closes));
+    }
+
     private static JsonSerializerOptions Unescaped { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     [Fact]

@@ -66,6 +66,7 @@ public sealed class OfficeFileTests
         Assert.Equal(["序号", "性别", "民族", "出生年月", "学历"], sheet.Unread());
         Assert.Equal(
             [(1, LineKind.Title), (2, LineKind.Title), (7, LineKind.Total), (8, LineKind.Signature)], sheet.Passed.Select(static it => (it.Line, it.Kind)));
+        Assert.StartsWith("3 人按正式党员导入", Hand.Check(OfficeFiles.Open("02")).Preview.Note("category-told").Zh, StringComparison.Ordinal);
         Assert.Empty(Hand.Check(OfficeFiles.Open("03")).Preview.Sheets[0].Passed);
         Assert.Equal([null, SheetSkip.Hidden], Hand.Check(OfficeFiles.Open("30")).Preview.Sheets.Select(static it => it.Skipped));
     }
@@ -111,6 +112,25 @@ public sealed class OfficeFileTests
     [InlineData("姓名,起始月份,基数\n退休者,2026-10,3200", "退休者 Retired 320000 2026-10")]
     public void The_unit_and_kind_of_a_base_are_those_that_the_table_or_the_last_base_says(string text, string read) =>
         Assert.Equal([read], Bases(TableFile.Of(text), out _));
+
+    [Theory]
+    [InlineData("姓名,党费基数,,起始月份\n,调整前,调整后,\n祁望川,5000,5600,2026-10")]
+    [InlineData("姓名,党费基数,,,起始月份\n,岗位工资,津贴,合计,\n祁望川,4000,1600,5600,2026-10")]
+    public void Of_the_columns_below_one_heading_the_base_is_the_new_one_or_the_sum(string text) =>
+        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.Of(text), out _));
+
+    [Theory]
+    [InlineData("姓名,2025年基数,2026年基数,起始月份\n祁望川,5000,5600,2026-10", "2026年基数")]
+    [InlineData("姓名,党费基数,,起始月份\n,上半年,下半年,\n祁望川,5000,5600,2026-10", "下半年")]
+    public void Between_two_columns_that_could_be_the_base_somebody_has_to_choose(string text, string heading)
+    {
+        Assert.Empty(Bases(TableFile.Of(text), out var reading));
+        Assert.Contains(heading, Assert.Single(reading.Problems).Zh, StringComparison.Ordinal);
+        Assert.Equal(2, reading.Preview().Sheets[0].Unread().Length);
+
+        var chosen = new TableChoices { Columns = [ColumnChoice.Parse($"{heading}=基数", BaseSheet.Kind)!] };
+        Assert.Equal(["祁望川 Monthly 560000 2026-10"], Bases(TableFile.Of(text), out _, chosen));
+    }
 
     [Fact]
     public void A_yearly_or_foreign_amount_is_no_monthly_base_in_yuan()

@@ -35,6 +35,24 @@ public sealed class RosterAgainTests
     public void A_namesake_and_somebody_who_shares_a_phone_are_other_people(string lines) =>
         Assert.Equal((1, 0), (Check(lines).Good().Members.Count, Check(lines).Good().Updates.Count));
 
+    [Theory]
+    [InlineData("姓名,手机,工号\n申燕,13900010003,C02")]
+    [InlineData("姓名,入党时间,工号\n申燕,2016.03,C02")]
+    [InlineData("姓名,手机\n沈砚·买买提,13900010003")]
+    [InlineData("姓名,手机,登记号码\n申燕,13900010003,NUMBER")]
+    public void A_whole_name_is_corrected_where_more_than_a_phone_agrees(string text)
+    {
+        var book = Hand.Book with { People = [Shen with { StaffNumber = "C02" }] };
+        var plan = Hand.Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book).Good();
+        Assert.Equal((0, 1), (plan.Members.Count, plan.Updates.Count));
+    }
+
+    [Theory]
+    [InlineData("青禾党支部,乔木,13900010003", "shared", "乔木")]
+    [InlineData("东厂党委/第一党支部,沈砚", "namesake", "沈砚")]
+    public void A_new_person_who_may_be_on_the_roster_already_is_pointed_out(string line, string note, string name) =>
+        Assert.Equal([name], Check(line).Preview.Note(note).Items);
+
     [Fact]
     public void An_import_adds_a_post_and_ends_none()
     {

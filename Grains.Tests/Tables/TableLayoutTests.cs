@@ -26,6 +26,10 @@ public sealed class TableLayoutTests
     [InlineData("附件1\n\n名册\n单位\n日期\n密级\n编号\n第1页\n姓名,手机,入党时间\n林望舒,13900010001,1998.7\n姓名,手机,入党时间\n沈砚,13900010003,2016.3")]
     [InlineData("序号,姓名,手机,入党时间\n1,林望舒,13900010001,1998.7\n小计,1,,\n2,沈砚,13900010003,2016.3\n3,—,/,\n,合 计：2人\n填表说明：\n1.按入党时间排序\n2026年12月1日")]
     [InlineData("姓名,手机,入党时间\n林望舒,13900010001,1998.7\n沈砚,13900010003,2016.3\n共2人\n本表一式两份，报上级一份。\n制表：甲,,审核：乙")]
+    [InlineData("姓名,联系电话,,入党时间,\n,办公,个人,申请,批准\n林望舒,010-55550001,13900010001,1990.3,1998.7\n沈砚,,13900010003,,2016.3")]
+    [InlineData("姓名,手机,入党时间,\n,,转正,预备\n林望舒,13900010001,1999.7,1998.7\n沈砚,13900010003,2017.3,2016.3")]
+    [InlineData("姓名,手机,批准入党时间\n林望舒,13900010001,1998.7\n沈砚,13900010003,2016.3\n男党员,1\n平均年龄,45.5\n其中女党员1人\n党委组织部")]
+    [InlineData("序号,姓名,手机,入党时间\n示例,张三,13800000000,2000.5\n,李四（样例）,,\n1,林望舒,13900010001,1998.7\n2,沈砚,13900010003,2016.3")]
     [InlineData("部门,姓名,手机,入党时间\n统计,林望舒,13900010001,1998.7\n项目负责人,沈砚,13900010003,2016.3\n填表人：,乔木")]
     [InlineData("姓名,手机,入党时间\n林望舒,13900010001,98.07\n沈砚,13900010003,2016.3.1.\n以下人员已转出\n乔木,13900010004,2019.6\n党支部书记")]
     [InlineData("序号,姓名,手机,入党时间\n1,林望舒,13900010001,1998.7\n2,沈砚,13900010003,2016.3\n已故党员\n3,乔木\n,2026年12月1日")]
@@ -73,7 +77,7 @@ public sealed class TableLayoutTests
     [Fact]
     public void Any_column_can_be_reassigned_any_cell_corrected_and_any_line_left_out()
     {
-        const string text = "联系人,呼叫,单位\n林望舒,1390001000,甲\n示例,1,乙\n沈砚,13900010003,丙";
+        const string text = "联系人,呼叫,单位\n林望舒,1390001000,甲\n某某,1,乙\n沈砚,13900010003,丙";
         Assert.Equal(["联系人", "呼叫", "单位"], Hand.Check(text).Preview.Sheets[0].Unread());
         var choices = Hand.Branch with { Columns = [new("联系人", Field: "name"), new(Sheet: "", Column: 1, Field: "phone")] };
         Assert.Equal(["手机号少一位", "电话号码格式不对"], Hand.Check(text, choices).Preview.Problems.Select(static it => it.Zh));
@@ -187,6 +191,9 @@ public sealed class TableLayoutTests
     [InlineData("姓名,人员类别,政治面貌\n沈砚,在职,中共预备党员", Category.Probationary)]
     [InlineData("姓名,正式党员,预备党员\n沈砚,,√", Category.Probationary)]
     [InlineData("序号,姓名\n一、第一党支部\n预备党员\n二、第二党支部\n1,沈砚", Category.Full)]
+    [InlineData("姓名,是否党员\n沈砚,否", Category.Guest)]
+    [InlineData("姓名,转正情况\n沈砚,未转正", Category.Probationary)]
+    [InlineData("姓名,类别,\n,正式,预备\n沈砚,,√", Category.Probationary)]
     [InlineData("姓名,类别\n沈砚,退休党员", Category.Full)]
     [InlineData("序号,姓名\n二、预备党员（1人）\n1,沈砚", Category.Probationary)]
     public void Without_a_category_people_are_full_members_unless_the_row_says_otherwise(string text, Category category) =>
@@ -213,6 +220,9 @@ public sealed class TableLayoutTests
 
     [Theory]
     [InlineData("所属支部,姓名\n中共青禾支部委员会,沈砚", null, "总部机关党委/青禾党支部")]
+    [InlineData("所属支部,姓名\n中共远山集团青禾支部委员会,沈砚", null, "总部机关党委/青禾党支部")]
+    [InlineData("所属支部,姓名\n远山集团东厂第一党支部,沈砚", null, "东厂党委/第一党支部")]
+    [InlineData("所属支部,姓名\n远山集团第一党支部,沈砚", null, "远山集团第一党支部")]
     [InlineData("所属支部,姓名\n第1支部,沈砚", "b-e", "东厂党委/第一党支部")]
     [InlineData("所属党委,党支部,姓名\n东厂党委,第一党支部,沈砚", null, "东厂党委/第一党支部")]
     [InlineData("党组织,姓名\n东厂党委>第一支部,沈砚", null, "东厂党委/第一党支部")]
@@ -232,6 +242,12 @@ public sealed class TableLayoutTests
         Assert.Equal("place-unknown", Assert.Single(Hand.Check("党员名册\n姓名\n沈砚\n乔木", TableChoices.None).Problems).Kind);
         Assert.Equal("path-other", Assert.Single(Hand.Check("支部,姓名\n别的党支部,沈砚").Problems).Kind);
     }
+
+    [Theory]
+    [InlineData("序号,姓名\n1,林望舒\n,沈砚", "unnumbered")]
+    [InlineData("姓名\n林望舒（书记）\n沈砚", "name-bracket")]
+    public void A_doubtful_line_is_read_and_pointed_out(string text, string note) =>
+        Assert.Equal((2, 1), (Hand.Check(text).Good().Members.Count, Hand.Check(text).Preview.Note(note).Count));
 
     [Fact]
     public void A_sheet_for_each_branch_founds_each_branch()

@@ -29,7 +29,9 @@ public sealed partial class BaseSheet(
 
     private static readonly TableField Base = new("base", "基数", "base", "(月|每月)?(党费)?(计算|交纳|缴纳|交费|缴费|核定|计费)*基数元?|base", ".*基数.*")
     {
-        Unless = ["原", "上年", "调整前"],
+        Unless = ["原", "上年", "调整前", "社保基数", "公积金基数"],
+        Prefers = ["合计", "小计", "总额", "调整后", "新"],
+        NeedsChoice = true,
     };
 
     private static readonly TableField Income = new(

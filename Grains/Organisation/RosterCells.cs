@@ -76,11 +76,12 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
             return null;
         }
 
-        if (told is { } other && other != Category.Full)
+        if (told is { } other && other != stated)
         {
             reading.Note(
-                "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、转正日期或标题",
-                $"People who are taken for {RosterWords.Of(other)}, by a remark, the day of confirmation or a title: {{n}}", name);
+                "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、是否党员、转正日期或标题",
+                $"People who are taken for {RosterWords.Of(other)}, by a remark, 是否党员, the day of confirmation or a title: {{n}}",
+                other == Category.Full ? null : name);
         }
 
         if (Array.Find(row.Row.Cells, static it => it.AsSpan().ContainsAny(Gone)) is { } gone)
@@ -132,6 +133,13 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
 
         var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation().Replace(cell, "") : cell);
         Add(name is null ? RosterProblem.Name(row.Line) : null);
+        if (name is [.., ')' or '）'])
+        {
+            reading.Note(
+                "name-bracket", "{n} 人的姓名带有括号，照原样作为姓名导入；职务请写在“党内职务”一列",
+                "Names that keep a word in brackets as a part of them; a post belongs under 党内职务: {n}", name);
+        }
+
         return name;
     }
 
@@ -197,6 +205,11 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
         if (RosterWords.ToCategory(row.Plain(RosterColumn.Remark)) is { } remarked and not Category.Guest)
         {
             return remarked;
+        }
+
+        if (row.Plain(RosterColumn.InParty) is "否" or "不是" or "非党员" or "×" or "N")
+        {
+            return Category.Guest;
         }
 
         if (TableDate.Read(row.Plain(RosterColumn.Confirmed)) is { } confirmed)

@@ -15,6 +15,7 @@ public static class RosterColumn
         "name", "姓名", "name", "(党员|人员|员工|职工|成员|本人|真实|同志|交费人|缴费人|交纳人|缴纳人)?(姓名|名字)|(full)?name", "党员|同志|党员名称|(党员|人员)名单")
     {
         Unless = SomebodyElse,
+        NamesPeople = true,
         Fits = static cell => RosterWords.ToName(cell) is { Length: >= 2 } name && (name.Length <= 4 || name.Contains('·'))
             && RosterWords.ToCategory(name) is null && RosterPath.Split(name)[0].Kind is null,
     };
@@ -41,20 +42,25 @@ public static class RosterColumn
         "(本人|个人|党员|常用)?(联系|联络)?(电话|方式|号码)(号|号码)?(1|一)?|(tele)?phone(number)?|tel")
     {
         Unless = [.. SomebodyElse, "联系人", "短号"],
+        Prefers = ["本人", "个人", "常用"],
         Fits = static cell => RosterWords.ToPhones(cell) is [['1', ..], ..],
     };
 
     public static readonly TableField Joined = new(
         "joined", "入党日期", "day of joining", "(入党|(加入|参加)(中国共产党|中共|党组织|党派|组织|党))的?(日期|时间|年月日?|年份)|何时入党|joined",
-        "(批准|接收|确定|发展|成)?为?预备(党员)?的?(日期|时间|年月日?)")
+        "(党委)?(批准|接收|吸收|确定|发展|成)?(为?预备(党员)?|入党)的?(日期|时间|年月日?)")
     {
         Unless = ["申请"],
+        Prefers = ["批准", "预备", "接收"],
+        NeedsChoice = true,
     };
 
     public static readonly TableField Confirmed = new(
-        "confirmed", "转正日期", "day of confirmation", "(党员|预备党员)?(转正|转为正式党员|成为正式党员|正式党员)的?(日期|时间|年月日?)");
+        "confirmed", "转正日期", "day of confirmation", "(党员|预备党员)?(转正|转为正式党员|成为正式党员|正式党员)的?(日期|时间|年月日?)|入党(日期|时间)(转正|正式)");
 
     public static readonly TableField Probation = new("probation", "是否预备", "on probation", "是否(为|是)?预备(党员|期)?|预备(党员)?");
+
+    public static readonly TableField InParty = new("inParty", "是否党员", "Party member", "是否(为|是)?(中共)?党员");
 
     public static readonly TableField Remark = new("remark", "备注", "remark", "备注(说明|信息)?|附注|remarks?|notes?");
 
@@ -86,7 +92,7 @@ public static class RosterColumn
     public static readonly TableField Large = new("large", "规模以上", "above designated size", "(是否)?(规模以上|规上)(企业)?|large");
 
     public static readonly TableShape People =
-        new([Name], [Path, Above, Category, Phone, Joined, Post, Department, StaffNumber, Number, Relation, Confirmed, Probation, Remark]);
+        new([Name], [Path, Above, Category, Phone, Joined, Post, Department, StaffNumber, Number, Relation, Confirmed, Probation, InParty, Remark]);
 
     public static readonly TableShape Organisations = new([Path, Kind], [Region, Sector]);
 

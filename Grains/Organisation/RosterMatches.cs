@@ -9,14 +9,15 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
     private readonly Dictionary<string, RosterPerson> _byNumber = people.ToDictionary(static it => it.Number);
     private readonly ILookup<string, RosterPerson> _byName = people.ToLookup(static it => Key(it.Actor.Name));
     private readonly ILookup<string?, RosterPerson> _byPhone = people.Where(static it => it.Phone is not null).ToLookup(static it => it.Phone);
-    private readonly ILookup<string, RosterPerson> _byNode = people.ToLookup(static it => it.Actor.Node);
+    private readonly ILookup<string?, RosterPerson> _byStaffNumber =
+        people.Where(static it => it.StaffNumber is not null).ToLookup(static it => it.StaffNumber);
 
     public IEnumerable<RosterPerson> WithPhone(string phone) => _byPhone[phone];
 
     /// <summary>Those who have the line's name and its registration number, or where it gives none, its name and phone.</summary>
     public List<RosterPerson> Certain(ListedPerson line) => people.Count == 0 ? []
         : RegistrationNumber.Parse(line.Number, out var number) is null
-            ? _byNumber.TryGetValue(number, out var holder) && (Key(holder.Actor.Name) == Key(line.Name) || IsMisspelt(holder, line)) ? [holder] : []
+            ? _byNumber.TryGetValue(number, out var holder) && IsHolder(holder, line) ? [holder] : []
         : line.Number.Length > 0 || line.Phone is null ? []
         : [.. _byPhone[line.Phone].Where(it => Key(it.Actor.Name) == Key(line.Name))];
 
@@ -31,8 +32,7 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
         var namesakes = _byName[Key(line.Name)].Where(it => IsHere(it, line) ? Compare(it, line) is not (0, > 1)
             : (it.StaffNumber is not null && it.StaffNumber == line.StaffNumber)
                 || (it.EnteredOn != default && Compare(it, line) is ( > 0, 0) && line.Joined is { IsDay: true } && IsNear(it, line)));
-        var misspelt = (line.Phone is null ? [] : _byPhone[line.Phone]).Concat(line.StaffNumber is null ? [] : Staff(line))
-            .Where(it => IsHere(it, line) && IsMisspelt(it, line));
+        var misspelt = Sharing(line).Where(it => IsHere(it, line) && IsMisspelt(it, line));
         return [.. namesakes.Concat(misspelt).Distinct().Select(it => (it, Compare(it, line).Same)).OrderByDescending(static it => it.Same)];
     }
 
@@ -40,10 +40,12 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
     public static List<RosterPerson> Nearest(List<RosterPerson> found, ListedPerson line) =>
         found.Count < 2 ? found : [.. found.GroupBy(it => Compare(it, line).Same + (IsHere(it, line) ? 1 : 0)).MaxBy(static it => it.Key)!];
 
-    public bool HasNamesake(ListedPerson line) => people.Count > 0 && _byName[Key(line.Name)].Any(it => IsHere(it, line));
+    /// <summary>Those of its name in its organisation, and those elsewhere whom no other detail tells apart.</summary>
+    public IEnumerable<RosterPerson> Namesakes(ListedPerson line) =>
+        people.Count == 0 ? [] : _byName[Key(line.Name)].Where(it => IsHere(it, line) || Compare(it, line).Different == 0);
 
-    private IEnumerable<RosterPerson> Staff(ListedPerson line) => line.Phone is not null ? []
-        : _byNode[line.Node.Id].Where(it => it.StaffNumber == line.StaffNumber);
+    /// <summary>Those who have the line's phone or 工号.</summary>
+    public IEnumerable<RosterPerson> Sharing(ListedPerson line) => _byPhone[line.Phone].Concat(_byStaffNumber[line.StaffNumber]);
 
     private static string Key(string name) => RosterWords.ToName(TableText.Tidy(name)) ?? name;
 
@@ -55,14 +57,20 @@ internal sealed class RosterMatches(IReadOnlyList<RosterPerson> people)
         line.Lineage is [.., var parent, _] && person.Actor.Path.StartsWith(parent.Path, StringComparison.Ordinal)
         && person.Actor.Path.AsSpan(parent.Path.Length).Count('/') <= 1;
 
-    // A couple may share a phone, so one character may differ, and nothing else.
+    private static bool IsHolder(RosterPerson person, ListedPerson line) => Key(person.Actor.Name) == Key(line.Name) || IsMisspelt(person, line)
+        || (Compare(person, line).Different == 0
+            && ((line.Phone is not null && person.Phone == line.Phone) || (line.StaffNumber is not null && person.StaffNumber == line.StaffNumber)));
+
+    // A couple may share a phone, so one character or the part after a dot may differ. With the 工号 and one more detail, all may.
     private static bool IsMisspelt(RosterPerson person, ListedPerson line)
     {
         var (was, now) = (Key(person.Actor.Name), Key(line.Name));
         var common = was.AsSpan().CommonPrefixLength(now);
         var (restWas, restNow) = (was[common..], now[common..]);
-        return was != now && Compare(person, line) is ( > 0, 0)
-            && (After(restWas) == After(restNow) || After(restWas) == restNow || restWas == After(restNow));
+        return was != now && Compare(person, line) is ( > 0 and var same, 0)
+            && ((same > 1 && line.StaffNumber is not null && person.StaffNumber == line.StaffNumber)
+                || (restWas, restNow) is ("", ['·', ..]) or (['·', ..], "")
+                || After(restWas) == After(restNow) || After(restWas) == restNow || restWas == After(restNow));
 
         static string After(string rest) => rest.Length == 0 ? "" : rest[(char.IsHighSurrogate(rest[0]) ? 2 : 1)..];
     }

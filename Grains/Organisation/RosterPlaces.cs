@@ -146,6 +146,14 @@ internal sealed class RosterPlaces
             return parted;
         }
 
+        if (rest.Length == 0 && InFull(first.Name) is [var meant])
+        {
+            _reading.Note(
+                "place-in-full", "{n} 个组织名称按已有组织的全称导入", "Names that are taken for the full name of an organisation: {n}",
+                $"{first.Name} → {meant.Name}");
+            return [.. Levels(meant)];
+        }
+
         if (_tree.IsAdded(under) && rest.Length == 0 && (first.Kind == under.Kind || !RosterPath.MayStand(first.Kind ?? NodeKind.Branch, under.Kind)))
         {
             _reading.Problems.Add(RosterProblem.SecondRoot(line));
@@ -182,6 +190,28 @@ internal sealed class RosterPlaces
         }
 
         return null;
+    }
+
+    // 中共远山集团青禾支部委员会 puts organisations above before its own name. Each has a 第一支部, so a number needs the one right above.
+    private List<RosterNode> InFull(string name)
+    {
+        return
+        [
+            .. Enumerable.Range(2, Math.Clamp(name.Length - 4, 0, RosterPath.NameMost)).SelectMany(start => Named(name[start..])).Distinct()
+                .Where(it => !_tree.IsAdded(it) && RosterPath.IsBranch(it.Kind) && IsMeant(it)),
+        ];
+
+        bool IsMeant(RosterNode node)
+        {
+            var (rest, namesParent) = (RosterPath.Likeness(name), false);
+            foreach (var stem in _tree.Lineage(node)[..^1].Select(static it => RosterPath.Likeness(it.Name).Split('/')[0]))
+            {
+                namesParent = rest.StartsWith(stem, StringComparison.Ordinal);
+                rest = namesParent ? rest[stem.Length..] : rest;
+            }
+
+            return rest == RosterPath.Likeness(node.Name) && (namesParent || !rest.Any(char.IsAsciiDigit));
+        }
     }
 
     private (RosterNode[]? Lineage, bool IsNamed) OfSheet(TableRecord row)

@@ -166,7 +166,15 @@ internal sealed class RosterReader
             _reading.Note("category-usual", "没有注明类别的 {n} 人按正式党员导入", "People without a category are taken for 正式党员: {n}");
         }
 
-        if (_matches.HasNamesake(line))
+        if (_matches.Sharing(line).Any(MayUpdate))
+        {
+            _reading.Note(
+                "shared", "{n} 人的手机号或工号与名册上的人相同，但姓名不同，按另一个人导入；如果是更正姓名，请加上登记号码一列",
+                "People who have the phone or 工号 of somebody on the roster, and are added; to correct a name, add its 登记号码: {n}",
+                line.Name);
+        }
+
+        if (_matches.Namesakes(line).Any(MayUpdate))
         {
             _reading.Note(
                 "namesake", "{n} 人与名册上的人同名，但其他资料不同，按另一个人导入",

@@ -18,7 +18,7 @@ public static partial class RosterWords
     private static readonly Dictionary<Category, string[]> Categories = new()
     {
         [Category.Full] = ["正式党员", "党员", "中共党员", "正式", "党员正式", "共产党员", "已转正"],
-        [Category.Probationary] = ["预备党员", "中共预备党员", "预备", "党员预备", "预备期", "预备期党员"],
+        [Category.Probationary] = ["预备党员", "中共预备党员", "预备", "党员预备", "预备期", "预备期党员", "未转正", "待转正"],
         [Category.Disciplined] = ["留党察看", "留党察看党员"],
         [Category.Activist] = ["入党积极分子", "积极分子"],
         [Category.Applicant] = ["入党申请人", "申请人"],

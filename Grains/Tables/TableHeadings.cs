@@ -31,8 +31,8 @@ internal sealed partial class TableHeadings
     /// <summary>Null: the import cannot read such a sheet.</summary>
     public TableShape? Shape { get; private set; }
 
-    /// <summary>Fields that two columns have the very same heading for.</summary>
-    public List<TableField> Doubled { get; } = [];
+    /// <summary>Columns that could be read as a field just as well as the one that is.</summary>
+    public List<(TableField Field, int Column)> Rivals { get; } = [];
 
     public int Known => _columns.Count;
 
@@ -117,14 +117,19 @@ internal sealed partial class TableHeadings
         var lines = top.Skip(first).Take(rows).ToList();
         var found = new TableHeadings(first, rows, new string[lines.Max(static it => it.Cells.Length)]);
         var candidates = new List<(TableField Field, int Column, int Rank)>();
+        var below = top.Skip(first + rows).ToList();
         var group = "";
         for (var column = 0; column < found.Texts.Length; column++)
         {
             string[] parts = [.. lines.Select(it => TableText.Shorten(TableText.AsWritten(it[column]), HeadingMost)).Where(static it => it != "").Distinct()];
-            var text = found.Texts[column] = string.Join(' ', parts);
+            var text = string.Join(' ', parts);
             // A heading above several columns stands in the first of them.
             group = rows > 1 && string.IsNullOrWhiteSpace(lines[0][column]) ? group : parts.Length > 1 ? parts[0] : "";
-            if (named.LastOrDefault(it => TableText.Squeeze(it.Heading!) == TableText.Squeeze(text)) is { } choice)
+            // Below 入党时间, both 申请 and 批准 may be the day of joining.
+            var isShared = group != "" && (Continues(column) || Continues(column + 1)) && RanksOf(group).Any(static it => it is not null);
+            var whole = found.Texts[column] = isShared && Continues(column) ? $"{group} {text}" : text;
+            string[] names = [TableText.Squeeze(whole), TableText.Squeeze(isShared ? parts.LastOrDefault("") : text)];
+            if (named.LastOrDefault(it => names.Contains(TableText.Squeeze(it.Heading!))) is { } choice)
             {
                 candidates.AddRange(kind.Fields.Where(it => choice.Field is not null && it == kind.Field(choice.Field)).Select(it => (it, column, Chosen)));
                 continue;
@@ -132,7 +137,8 @@ internal sealed partial class TableHeadings
 
             foreach (var (nth, field) in parts.Length == 0 ? [] : kind.Fields.Index())
             {
-                if ((RanksOf(text)[nth] ?? RanksOf(parts[^1])[nth]) is { } rank
+                var shared = isShared && field != kind.Shapes[0].Key && Holds(field, column, below, share: 0) ? RanksOf(group)[nth] : null;
+                if (new[] { shared, RanksOf(whole)[nth] ?? RanksOf(text)[nth] ?? RanksOf(parts[^1])[nth] }.Min() is { } rank
                     && !field.Unless.Any(word => $"{group} {text}".Contains(word, StringComparison.Ordinal)))
                 {
                     candidates.Add((field, column, rank));
@@ -140,23 +146,11 @@ internal sealed partial class TableHeadings
             }
         }
 
-        var below = top.Skip(first + rows).ToList();
-        // Of two columns for one field the one whose values fit comes first, then the more exact heading.
-        foreach (var (field, column, rank) in candidates.OrderBy(it => it.Rank != Chosen && !Holds(it.Field, it.Column, below, share: 0))
-            .ThenBy(static it => it.Rank))
-        {
-            if (found._columns.TryGetValue(field, out var taken))
-            {
-                found.Doubled.AddRange(found.Texts[taken.Column] == found.Texts[column] ? [field] : []);
-            }
-            else if (found.FieldOf(column) is null)
-            {
-                found._columns[field] = (column, rank);
-            }
-        }
-
+        found.Assign(candidates, below);
         found.Shape = found.ShapeIn(kind);
         return found;
+
+        bool Continues(int column) => string.IsNullOrWhiteSpace(lines[0][column]) && !string.IsNullOrWhiteSpace(lines[^1][column]);
 
         int?[] RanksOf(string heading)
         {
@@ -168,6 +162,31 @@ internal sealed partial class TableHeadings
 
             return known;
         }
+    }
+
+    // Of two columns for one field the one whose values fit comes first, then the more exact heading, then the preferred word.
+    private void Assign(List<(TableField Field, int Column, int Rank)> candidates, List<TableRow> below)
+    {
+        foreach (var (field, column, rank) in candidates.OrderBy(it => it.Rank != Chosen && !Holds(it.Field, it.Column, below, share: 0))
+            .ThenBy(static it => it.Rank).ThenBy(it => !IsPreferred(it.Field, it.Column)))
+        {
+            if (_columns.TryGetValue(field, out var taken))
+            {
+                var isAsGood = field.NeedsChoice && rank == taken.Rank && IsPreferred(field, column) == IsPreferred(field, taken.Column);
+                if (Texts[taken.Column] == Texts[column] || (isAsGood && Values(column, below).Count > 0))
+                {
+                    Rivals.Add((field, column));
+                }
+            }
+            else if (FieldOf(column) is null)
+            {
+                _columns[field] = (column, rank);
+            }
+        }
+
+        Rivals.RemoveAll(it => it.Field.NeedsChoice && FieldOf(it.Column) is not null);
+
+        bool IsPreferred(TableField field, int column) => field.Prefers.Any(word => Texts[column].Contains(word, StringComparison.Ordinal));
     }
 
     // Pasted cells: each field takes the first column whose values nearly all fit it.
@@ -192,15 +211,15 @@ internal sealed partial class TableHeadings
             if (FieldOf(choice.Column!.Value) is { } before)
             {
                 _columns.Remove(before);
-                Doubled.Remove(before);
             }
 
             if (choice.Field is not null && kind.Field(choice.Field) is { } field)
             {
                 _columns[field] = (choice.Column.Value, Chosen);
+                Rivals.RemoveAll(it => it.Field == field);
             }
 
-            Doubled.RemoveAll(it => ColumnOf(it) >= 0 && Texts.ElementAtOrDefault(choice.Column.Value) == Texts.ElementAtOrDefault(ColumnOf(it)));
+            Rivals.RemoveAll(it => it.Column == choice.Column);
         }
 
         foreach (var field in kind.Fields.Where(it => it.IsKnownByValues && ColumnOf(it) < 0))
@@ -214,7 +233,7 @@ internal sealed partial class TableHeadings
             _columns.Remove(unread);
         }
 
-        Doubled.RemoveAll(it => ColumnOf(it) < 0);
+        Rivals.RemoveAll(it => ColumnOf(it.Field) < 0);
         return this;
     }
 

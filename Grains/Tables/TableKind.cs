@@ -24,11 +24,20 @@ public sealed class TableField(string id, string zh, string en, params string[] 
     /// <summary>Words in a heading, or in the one above it, that make the column somebody else's: 配偶 above 姓名.</summary>
     public IReadOnlyList<string> Unless { get; init; } = [];
 
+    /// <summary>Words that decide between columns whose headings fit equally well: 合计 among the parts of a base.</summary>
+    public IReadOnlyList<string> Prefers { get; init; } = [];
+
+    /// <summary>A wrong column would pass for the right one, so somebody has to choose where nothing else decides.</summary>
+    public bool NeedsChoice { get; init; }
+
     /// <summary>Whether a tidied cell can be a value of it. This decides between two columns, and where there are no headings.</summary>
     public Func<string, bool>? Fits { get; init; }
 
     /// <summary>Its values are unmistakable, so it takes a column of them under any heading.</summary>
     public bool IsKnownByValues { get; init; }
+
+    /// <summary>Its values are people's names, so 男党员 or 党委组织部 in its column is no record.</summary>
+    public bool NamesPeople { get; init; }
 
     /// <summary>0 for the most exact of its headings; null where the heading is none of them.</summary>
     internal int? Rank(string heading) => Array.FindIndex(_headings, it => it.IsMatch(heading)) is var rank and >= 0 ? rank : null;

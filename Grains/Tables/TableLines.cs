@@ -34,6 +34,25 @@ internal static partial class TableLines
             return LineKind.Total;
         }
 
+        if (Array.Exists(row.Cells, IsExample))
+        {
+            return LineKind.Note;
+        }
+
+        // Where a name is expected, these words can only head a count or sign the table.
+        if (headings.Shape.Key.NamesPeople && !IsSerial(row, 0, headings) && (first == key || headings.FieldOf(first) is null))
+        {
+            if (Counted().IsMatch(label) && (CountAtEnd().IsMatch(label) || Count().IsMatch(NextAfter(row, first))))
+            {
+                return LineKind.Total;
+            }
+
+            if (first == key && filled == 1 && Issuer().IsMatch(label))
+            {
+                return LineKind.Signature;
+            }
+        }
+
         // In a column that is read, beside a name, such words are somebody's department or job.
         if (!hasKey || first == key || headings.FieldOf(first) is null || (first == 0 && label.Contains(':', StringComparison.Ordinal)))
         {
@@ -76,10 +95,15 @@ internal static partial class TableLines
     private static bool IsTotal(string cell) =>
         cell.Length <= LabelMost && cell.AsSpan().ContainsAny("计总共Tt") && Total().IsMatch(TableText.Squeeze(cell));
 
+    private static bool IsExample(string cell) => cell.Length <= LabelMost && cell.Contains('例') && Example().IsMatch(TableText.Squeeze(cell));
+
+    private static string NextAfter(TableRow row, int column) =>
+        TableText.Squeeze(TableText.Shorten(row.Cells.Skip(column + 1).FirstOrDefault(static it => !string.IsNullOrWhiteSpace(it), ""), LabelMost));
+
     private static bool HasValues(TableRow row, TableHeadings headings) => row.Cells.Index().Any(it =>
         !row.Merged.Has(it.Index) && headings.FieldOf(it.Index) is not null && !TableText.IsNothing(TableText.Tidy(it.Item)));
 
-    private static bool IsSerial(TableRow row, int column, TableHeadings headings) =>
+    public static bool IsSerial(TableRow row, int column, TableHeadings headings) =>
         column == 0 && row[0] is { Length: > 0 and <= 8 } cell && char.IsDigit(cell[^1]) && cell.All(char.IsDigit) && headings.FieldOf(0) is null;
 
     [GeneratedRegex(@"^(\p{L}{0,20}(合计|小计|总计)(人数|金额)?|累计|总人数|总数|汇总|[Tt]otal|TOTAL)([:(].*|共?[0-9.,]+[人名个项元].*|[0-9.,]*)$"
@@ -98,6 +122,21 @@ internal static partial class TableLines
 
     [GeneratedRegex(@"(支部|党委|总支|小组|党员|积极分子|发展对象|申请人|人员)(名单|名册|花名册)?(\(.*\)|:)?$|^以下|^已?(转出|故|去世)$")]
     private static partial Regex Section();
+
+    [GeneratedRegex(@"^\(?(填写|填表|[此本]行[为是]?)?[示样范举]?例(如|行|数据|[0-9])?($|\)|,.*删)|^[示样范]?例如?:\p{L}{0,4}$|\([示样范]例\)$")]
+    private static partial Regex Example();
+
+    [GeneratedRegex("^(其中|平均)|^([男女]性?|在职|在岗|离?退休|正式|预备|本科|大专|研究生|.*(党员|人数|总数|学历|民族|占比|比例|以上|以下|[0-9]岁))(:|[0-9]|$)")]
+    private static partial Regex Counted();
+
+    [GeneratedRegex(@"^[0-9]{1,5}(\.[0-9]+)?[人名岁%]?$")]
+    private static partial Regex Count();
+
+    [GeneratedRegex("^(其中|平均|[男女]).*[0-9][人名岁%]?。?$")]
+    private static partial Regex CountAtEnd();
+
+    [GeneratedRegex("(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$")]
+    private static partial Regex Issuer();
 
     [GeneratedRegex("(书记|委员|负责人)$")]
     private static partial Regex Signer();

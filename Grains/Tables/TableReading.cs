@@ -79,12 +79,21 @@ public sealed class TableReading
         }
 
         using var records = sheet.Read(Problems).GetEnumerator();
+        var isNumbered = false;
         while (Problems.Count < ProblemsMost && Next(records, sheet))
         {
             var (record, before) = (records.Current, Problems.Count);
             if (record.Row.IsHidden)
             {
                 Note("hidden-lines", "有 {n} 行在表格里是隐藏的，也一并读取", "Hidden lines are read too: {n}", PlaceOf(record));
+            }
+
+            isNumbered |= sheet.IsNumbered(record.Row);
+            if (isNumbered && string.IsNullOrWhiteSpace(record.Row[0]))
+            {
+                Note(
+                    "unnumbered", "有 {n} 行没有序号，也一并读取；不需要的请跳过那一行", "Lines without a 序号 are read too, unless they are left out: {n}",
+                    PlaceOf(record));
             }
 
             yield return record;
@@ -143,6 +152,16 @@ public sealed class TableReading
     private static string Counted(string sentence, int count) =>
         sentence.Replace("{n}", count.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
 
+    private static TableProblem Doubled(TableSheet sheet, TableField field, string rival)
+    {
+        var taken = sheet.HeadingOf(field);
+        var (zh, en) = taken == rival
+            ? ($"有两列“{field.Zh}”：多余的请改为不导入；如果是左右两栏，请把右栏移到左栏下面",
+                $"two columns are headed {field.Zh}: leave one out, or move the second block of the table below the first")
+            : ($"“{taken}”和“{rival}”都可能是{field.Zh}，请指定用哪一列", $"both {taken} and {rival} could be the {field.En}; choose one");
+        return new TableProblem(sheet.HeadingLine, "column-doubled", zh, en) { Sheet = sheet.Name, Field = field.Id };
+    }
+
     private ProblemGroup Group(IEnumerable<TableProblem> problems)
     {
         var all = problems.ToList();
@@ -162,10 +181,7 @@ public sealed class TableReading
 
         foreach (var sheet in Sheets)
         {
-            Problems.AddRange(sheet.Doubled.Select(field => new TableProblem(
-                sheet.HeadingLine, "column-doubled", $"有两列“{field.Zh}”：多余的请改为不导入；如果是左右两栏，请把右栏移到左栏下面",
-                $"two columns are headed {field.Zh}: leave one out, or move the second block of the table below the first")
-            { Sheet = sheet.Name, Field = field.Id }));
+            Problems.AddRange(sheet.Rivals.Select(it => Doubled(sheet, it.Field, it.Heading)));
             if (!sheet.HasHeadings)
             {
                 Note("no-headings", "表格没有表头，各列是按内容认的", "The table has no headings; its columns were recognised by their values");

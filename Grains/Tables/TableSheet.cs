@@ -70,7 +70,9 @@ public sealed class TableSheet
 
     internal int KnownColumns => _headings?.Known ?? 0;
 
-    internal IEnumerable<TableField> Doubled => _headings?.Doubled.Distinct() ?? [];
+    /// <summary>Fields that another column fits just as well, with its heading.</summary>
+    internal IEnumerable<(TableField Field, string Heading)> Rivals =>
+        _headings?.Rivals.DistinctBy(static it => it.Field).Select(it => (it.Field, _headings.Texts[it.Column])) ?? [];
 
     /// <summary>It has a column for the field, or somebody gave one value for all its records.</summary>
     public bool Has(TableField field) => ColumnOf(field) >= 0 || ValueOf(field) is not null;
@@ -82,6 +84,8 @@ public sealed class TableSheet
     public int ColumnOf(TableField field) => _headings?.ColumnOf(field) ?? -1;
 
     public string HeadingOf(TableField field) => _headings?.Texts.ElementAtOrDefault(ColumnOf(field)) ?? "";
+
+    internal bool IsNumbered(TableRow row) => TableLines.IsSerial(row, 0, _headings!);
 
     internal string? ValueOf(TableField field) => _choices.Values.Count == 0 ? null : _choices.Values.GetValueOrDefault(field.Id);
 
@@ -151,10 +155,12 @@ public sealed class TableSheet
         var texts = _headings?.Texts ?? [];
         var columns = Enumerable.Range(0, Table.ColumnsMost)
             .Where(it => texts.ElementAtOrDefault(it) is { Length: > 0 } || _used[it] || rows.Any(row => !string.IsNullOrWhiteSpace(row[it])))
-            .Select(it => new ColumnPreview(it, texts.ElementAtOrDefault(it) ?? "", _headings!.FieldOf(it)?.Id));
+            .Select(it => new ColumnPreview(it, texts.ElementAtOrDefault(it) ?? "", Decided(_headings!.FieldOf(it))?.Id));
         return new SheetPreview(
             Name, Skipped, Records, [.. columns],
             [.. rows.Select(static it => new RowPreview(it.Line, Array.ConvertAll(it.Cells, Shown)))], [.. _passed], _passedCount);
+
+        TableField? Decided(TableField? field) => field is { NeedsChoice: true } && Rivals.Any(it => it.Field == field) ? null : field;
 
         static string Shown(string cell) => TableText.Shorten(TableText.AsWritten(cell), ShownCellMost);
     }

@@ -37,7 +37,13 @@ public sealed class TaskSheet(HubDatabase database, TaskService tasks, Proofs pr
     private static readonly TableField Support = new(
         "support", "配合岗位", "supporting posts", "(配合|协助|协办|协同)(岗位|职务)|support", "(配合|协助|协办|协同)人员?");
     private static readonly TableField Deadline = new(
-        "deadline", "期限", "deadline", "(计划|要求|预计)?(完成|截止|办结)?(期限|时限)|(计划|要求|预计)?(完成|截止|办结)(时间|日期)|时间(节点|要求|安排)|deadline|due");
+        "deadline", "期限", "deadline", "(计划|要求|预计)?(完成|截止|办结)?(期限|时限)|(计划|要求|预计)?(完成|截止|办结)(时间|日期)|时间(节点|要求|安排)|deadline|due")
+    {
+        Unless = ["开始", "起始", "启动", "实际"],
+        Prefers = ["结束", "止"],
+        NeedsChoice = true,
+    };
+
     private static readonly TableField Evidence = new("proof", "凭据", "proof", "(完成)?凭据(类型)?|proof");
     private static readonly TableField Target = new("target", "目标", "target", "目标值?|指标值|target");
 

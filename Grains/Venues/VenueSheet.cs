@@ -26,8 +26,10 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     private static readonly TableField Seats = new(
         "seats", "座位", "seats", "(座位|坐席|座席|席位)(数|数量|个数)?|seats", "(最多|最大)?可?容纳(人数|量)?|容量|capacity");
     private static readonly TableField Sort = new("kind", "类型", "kind", $"{Of}(类型|类别|种类)|kind|type", $"{Of}(级别|层级|性质)");
+    private static readonly TableField Both = new("position", "经纬度", "coordinates", ".{0,6}(经纬度|坐标).{0,6}|coordinates");
+    private static readonly TableField Hours = new("hours", "开放时间", "opening hours", "(对外)?(开放|服务|办公|工作|营业)(时间|时段)|(opening)?hours");
 
-    private static readonly TableKind Kind = new(1_000, new TableShape([Name], [Address, Longitude, Latitude, Sort, Phone, Seats]));
+    private static readonly TableKind Kind = new(1_000, new TableShape([Name], [Address, Longitude, Latitude, Both, Sort, Phone, Seats, Hours]));
 
     /// <summary>What can be refused before the file is read.</summary>
     public static Refusal? Ask(Actor by, string node, CoordinateSystem? system) =>
@@ -69,7 +71,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     {
         var known = (await venues.Read($"v.node = {node}")).ToLookup(static it => TableText.Tidy(it.Name));
         var (reading, changes, names) = (new TableReading(file, Kind, choices), new Changes(), new HashSet<string>());
-        reading.Need(Address, Longitude, Latitude);
+        reading.Need(reading.Sheets.All(HasBoth) ? [Address] : [Address, Longitude, Latitude]);
         foreach (var line in reading.Records())
         {
             var (name, before) = (TableText.Tidy(line.Text(Name)), reading.Problems.Count);
@@ -98,21 +100,40 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
         return (changes, new VenuesImported(names.Count(it => !known.Contains(it)), names.Count(known.Contains), reading.Preview()));
     }
 
+    private static bool HasBoth(TableSheet sheet) => sheet.Has(Both) && !(sheet.Has(Longitude) && sheet.Has(Latitude));
+
+    private static (int Opens, int Closes) HoursOf(TableRecord line, VenuePlan before, TableReading reading)
+    {
+        var (opens, closes) = VenueCells.Hours(line.Plain(Hours)) ?? (before.Opens, before.Closes);
+        if (line.Text(Hours) is { Length: > 0 } cell)
+        {
+            reading.Note(
+                "hours", "{n} 个场地的开放时间按下面的时段计；休息日是否开放请在场地里设置", "Opening hours are taken as follows; days off are set at the venue: {n}",
+                $"{cell} → {opens / 60}:{opens % 60:00}–{closes / 60}:{closes % 60:00}");
+        }
+
+        return (opens, closes);
+    }
+
     /// <summary>What the line does not say stays as it was.</summary>
     private static VenuePlan PlanOf(TableRecord line, CoordinateSystem system, VenuePlan before, TableReading reading)
     {
         reading.Problems.AddRange(new[] { Name, Address }.Where(it => line.Plain(it).Length == 0).Select(it => TableProblem.Blank(line.Line, it)));
         var seats = line.Plain(Seats) is { Length: > 0 } cell ? Number(Seats, cell.Trim('约', '个', '人', '座', '席', ' '), int.MaxValue, isWhole: true) : before.Seats;
+        var (opens, closes) = HoursOf(line, before, reading);
+        // Two decimals that a cell shows are a kilometre off.
+        var (longitude, latitude) = HasBoth(line.Sheet) ? VenueCells.Pair(line.Plain(Both))
+            : (VenueCells.Degrees(line.Unrounded(Longitude)), VenueCells.Degrees(line.Unrounded(Latitude)));
         return before with
         {
+            Opens = opens,
+            Closes = closes,
             Name = line.Text(Name),
             Address = line.Text(Address),
             Phone = line.Plain(Phone) is { Length: > 0 } phone ? phone : before.Phone,
             Seats = (int)seats,
             Kind = KindOf(line, before, reading),
-            // Two decimals that a cell shows are a kilometre off.
-            Position = new Coordinates(
-                system, Number(Latitude, line.Unrounded(Latitude).Trim('°', 'N', ' '), 90), Number(Longitude, line.Unrounded(Longitude).Trim('°', 'E', ' '), 180)),
+            Position = new Coordinates(system, Number(Latitude, latitude, 90), Number(Longitude, longitude, 180)),
         };
 
         double Number(TableField field, string text, double most, bool isWhole = false)

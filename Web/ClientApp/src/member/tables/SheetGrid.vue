@@ -111,9 +111,15 @@ td {
 thead > tr > * {
   position: sticky;
   top: 0;
+  z-index: 1;
   padding-bottom: 8px;
   background: var(--surface);
   vertical-align: bottom;
+}
+tbody th {
+  position: sticky;
+  left: 0;
+  background: var(--surface);
 }
 tbody > tr > * {
   border-top: 1px solid var(--line);
