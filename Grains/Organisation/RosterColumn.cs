@@ -24,6 +24,7 @@ public static class RosterColumn
         "path", "所在组织", "organisation", "党?组织路径|path", $"{Whose}党?支部{Called}|branch",
         $"{Whose}(基层)?党?组织{Called}|党?组织关系所在(单位|地)?|organi[sz]ation")
     {
+        Unless = SomebodyElse,
         Fits = static cell => RosterPath.Split(cell)[^1].Kind is not null,
     };
 
@@ -34,6 +35,7 @@ public static class RosterColumn
         "category", "类别", "category", "(党员|人员|党籍|身份)?(类别|类型|分类)|category",
         "政治(面貌|身份)|党员(身份|性质)|(党内)?身份|发展阶段|(正式|预备)(党员)?(或|还是)?(正式|预备)(党员)?", "党员状态|转正(情况|状态)")
     {
+        Unless = SomebodyElse,
         Fits = static cell => RosterWords.ToCategory(cell) is not null,
     };
 
@@ -50,7 +52,7 @@ public static class RosterColumn
         "joined", "入党日期", "day of joining", "(入党|(加入|参加)(中国共产党|中共|党组织|党派|组织|党))的?(日期|时间|年月日?|年份)|何时入党|joined",
         "(党委)?(批准|接收|吸收|确定|发展|成)?(为?预备(党员)?|入党)的?(日期|时间|年月日?)")
     {
-        Unless = ["申请"],
+        Unless = [.. SomebodyElse, "申请"],
         Prefers = ["批准", "预备", "接收"],
         NeedsChoice = true,
     };
@@ -71,14 +73,14 @@ public static class RosterColumn
     /// <summary>Under its second heading a column may list jobs as well as Party posts.</summary>
     public static readonly TableField Post = new(
         "post", "党内职务", "Party post", ".{0,4}(党内|党组织|支部|支委会?|党务)(担任|所任|现任)?(职务|任职|职位|分工)(情况|名称)?|职务党内|post",
-        "(现任?|担任|所任)?职务(名称)?");
+        "(现任?|担任|所任)?职务(名称)?") { Unless = SomebodyElse };
 
     public static readonly TableField StaffNumber = new(
         "staffNumber", "工号", "staff number", "(员工|职工)?工号|(员工|职工|雇员)(号|编号|编码|号码|id)|staffnumber|employee(id|no|number)",
-        "人员(编号|编码)|工卡号|工牌号");
+        "人员(编号|编码)|工卡号|工牌号") { Unless = SomebodyElse };
 
     public static readonly TableField Department = new(
-        "department", "部门", "department", "(现|所在|所属|工作|任职|行政)*(部门|科室|车间|处室)(名称)?|单位(及|和)?部门|department");
+        "department", "部门", "department", "(现|所在|所属|工作|任职|行政)*(部门|科室|车间|处室)(名称)?|单位(及|和)?部门|department") { Unless = SomebodyElse };
 
     public static readonly TableField Kind = new("kind", "组织类别", "kind of organisation", "党?组织(类别|类型)|kind");
     public static readonly TableField Region = new("region", "地区", "region", "(地区|行政区划|区划)(代码|编码)|(所在|所属)?地区|region");

@@ -135,7 +135,7 @@ internal static partial class TableLines
     [GeneratedRegex("^(其中|平均|[男女]).*[0-9][人名岁%]?。?$")]
     private static partial Regex CountAtEnd();
 
-    [GeneratedRegex("(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$")]
+    [GeneratedRegex("(组织[部处科]|工作部|党群部|党建部|办公室|党办|公司)制?$|^(填表|制表|填报|审核|审批|复核|经办|负责|联系)人..")]
     private static partial Regex Issuer();
 
     [GeneratedRegex("(书记|委员|负责人)$")]
