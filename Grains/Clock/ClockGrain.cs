@@ -1,32 +1,40 @@
 using Grains.Gatherings;
+using Grains.Inbox;
 using Grains.Time;
+using Microsoft.Extensions.Logging;
 
 namespace Grains.Clock;
 
 /// <summary>Finds gatherings and other work that is due, and starts it. It stores nothing, so the next round repeats one that failed.</summary>
-internal sealed class ClockGrain(IGatheringStore store, IEnumerable<IDueSource> others, TimeProvider clock) : Grain, IClockGrain
+internal sealed class ClockGrain(IGatheringStore store, IEnumerable<IDueSource> others, TimeProvider clock, ILogger<ClockGrain> log)
+    : Grain, IClockGrain
 {
     /// <summary>Every silo wakes it; the work is done at most this often.</summary>
     private static readonly TimeSpan Least = TimeSpan.FromSeconds(1);
+
+    // What opens rooms and what rings phones come first.
+    private readonly DueRounds _rounds = new([new DueGatherings(store), .. others.OrderBy(static it => it is not Dispatcher)], log);
     private long? _last;
 
-    public async Task Wake()
+    public Task Wake()
     {
-        var now = clock.Now();
         if (_last is { } last && clock.GetElapsedTime(last) < Least)
         {
-            return;
+            return Task.CompletedTask;
         }
 
         _last = clock.GetTimestamp();
-        foreach (var gathering in await store.Pending(now, CancellationToken.None))
-        {
-            GrainFactory.GetGrain<IGatheringGrain>(gathering).Tick().Ignore();
-        }
+        return _rounds.Next(GrainFactory, clock.Now());
+    }
 
-        foreach (var other in others)
+    private sealed class DueGatherings(IGatheringStore store) : IDueSource
+    {
+        public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
         {
-            await other.Wake(GrainFactory, now, CancellationToken.None);
+            foreach (var gathering in await store.Pending(now, cancellation))
+            {
+                grains.GetGrain<IGatheringGrain>(gathering).Tick().Ignore();
+            }
         }
     }
 }

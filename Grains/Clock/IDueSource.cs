@@ -4,4 +4,7 @@ namespace Grains.Clock;
 public interface IDueSource
 {
     Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation);
+
+    /// <summary>Runs before the first turn, because holidays may have been entered since the hub last ran.</summary>
+    Task RecountDeadlines() => Task.CompletedTask;
 }

@@ -37,7 +37,16 @@ public sealed partial class Alarms(
         var (now, troubles) = (clock.Now(), new List<Trouble>());
         foreach (var watch in watches)
         {
-            troubles.AddRange(await watch.Troubles(now, cancellation));
+            try
+            {
+                troubles.AddRange(await watch.Troubles(now, cancellation));
+            }
+            catch (Exception fault) when (fault is not (OperationCanceledException or System.Data.Common.DbException))
+            {
+                // One broken check must not hide what the others have found.
+                var name = $"{watch.GetType().Name}, {fault.GetType().Name}";
+                troubles.Add(new Trouble($"watch {name}", $"有一项检查无法运行（{name}）。", $"A check cannot run ({name}).", Page));
+            }
         }
 
         return troubles;
