@@ -40,6 +40,7 @@ public sealed class HubFixture : IAsyncLifetime
     {
         public Task<VoteRows> Load(string gathering) => Task.FromResult(new VoteRows([], [], Late: false));
         public Task<MeetingPolicy> Policy(DateTimeOffset heldAt) => Task.FromResult(new MeetingPolicy());
+        public Task<bool> IsUnfinished(string election) => Task.FromResult(false);
         public Task<long> LastChange() => Task.FromResult(0L);
         public Task<IReadOnlyList<string>> Lost(GatheringCharter charter) => Task.FromResult<IReadOnlyList<string>>([]);
     }

@@ -97,7 +97,7 @@ internal sealed partial class GatheringGrain
             ?? Trials.Ask(asked)
             ?? (asked.Id != Id || !IsGatheringId(Id) ? Rulebook.GatheringId
             : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? Rulebook.TopicMissing
-            : length < ShortestLength || length > RoomLimits.LongestLength ? Rulebook.LengthOutOfRange
+            : length < ShortestLength || length > asked.Type.LongestLength() ? Rulebook.LengthOutOfRange
             : asked.OpensAt < now - OpensAtSlack && _room is null || asked.OpensAt > now + RoomLimits.PlanAhead ? Rulebook.OpensAtPast
             : null);
     }

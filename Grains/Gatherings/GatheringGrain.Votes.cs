@@ -58,7 +58,7 @@ internal sealed partial class GatheringGrain
         }
     }
 
-    /// <summary>Keeps the base on the screens up to date.</summary>
+    /// <summary>Keeps the base on the screens up to date, and notices the end of an election.</summary>
     private async Task FollowVoters(Room room)
     {
         try
@@ -67,6 +67,11 @@ internal sealed partial class GatheringGrain
             {
                 await ReadVoters(room);
                 _standingsSeen = last;
+            }
+
+            if (room.RunningElection is { } election && journal.IsUp && !await VoteStore.IsUnfinished(election))
+            {
+                room.RunningElection = null;
             }
         }
         catch (DbException)

@@ -117,7 +117,13 @@ internal sealed partial class GatheringGrain(
             return;
         }
 
-        if (room.Terms.State == GatheringState.Planned && room.Charter.OpensAt <= clock.Now())
+        if (room.Terms.State == GatheringState.Planned && room.Terms.ClosesAt <= clock.Now() && !room.Charter.Trial)
+        {
+            var draft = room.Begin(clock.Now());
+            room.Miss(draft);
+            await Commit(draft);
+        }
+        else if (room.Terms.State == GatheringState.Planned && room.Charter.OpensAt <= clock.Now())
         {
             await Open(room);
         }
@@ -165,6 +171,7 @@ internal sealed partial class GatheringGrain(
         if (room.IsOpen)
         {
             _time = RoomClock.Resume(clock, row);
+            room.NoteOutage(row.AliveAt, Now);
             room.Attendance.LoseAll(row.AliveAt, Now + RoomLimits.ReturnAfterCrash);
             StartBeat();
         }

@@ -70,6 +70,8 @@ public static class GatheringTypes
 
     public static bool TakesGuests(this GatheringType type) => type.HasScope() || type == JointActivity;
 
+    public static TimeSpan LongestLength(this GatheringType type) => type == ThemeDay ? RoomLimits.WholeDay : RoomLimits.LongestLength;
+
     public static bool EarnsPoints(this GatheringType type) => type.AttendanceRule() is not null;
 
     /// <summary>The point rule for attending. Duties have none.</summary>

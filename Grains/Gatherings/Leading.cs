@@ -23,7 +23,7 @@ public sealed record SetSlowMode(Actor By, [property: Id(0)] int Seconds) : Room
     internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideSlow(this, draft);
 }
 
-/// <summary>Moves the end by <paramref name="Minutes"/> (1–60); never past four hours after the opening.</summary>
+/// <summary>Moves the end by <paramref name="Minutes"/> (1–60); only an election takes it past the longest length of its kind.</summary>
 [GenerateSerializer, Immutable, Alias("extend")]
 public sealed record Extend(Actor By, [property: Id(0)] int Minutes) : RoomCommand(By), IOrder
 {
@@ -114,8 +114,11 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideExtend(Extend extend, Draft draft)
     {
-        var until = Terms.ClosesAt + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
-        if (extend.Minutes is < 1 or > 60 || until - Terms.ClockSet > Terms.OpenedAt + RoomLimits.LongestLength)
+        // In overtime the minutes count from now.
+        var from = draft.At > EndsAt ? draft.At + Terms.ClockSet : Terms.ClosesAt;
+        var longest = RunningElection is null ? Charter.Type.LongestLength() : RoomLimits.WholeDay;
+        var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
+        if (extend.Minutes is < 1 or > 60 || until - Terms.ClockSet > Terms.OpenedAt + longest)
         {
             return Refuse(Rulebook.ExtendTooLong);
         }

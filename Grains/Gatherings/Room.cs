@@ -75,7 +75,7 @@ internal sealed partial class Room : ITalk
         Write(draft, new Entry(draft.NextSeq, EntryKind.Opened, draft.At));
         TellRules(draft);
         ShowMaterial(draft);
-        // Where the hub was down for all of its time, its officers decide whether people are still to come.
+        // Nobody is called to a gathering whose time is over.
         if (draft.At < end)
         {
             draft.Add(new Call(draft.At));
@@ -118,12 +118,12 @@ internal sealed partial class Room : ITalk
         }
 
         TellPolls(draft);
-        new Voting(this, draft).Beat(EndsAt);
-        if (LacksChair(draft.At))
+        new Voting(this, draft).Beat(OvertimeBegins);
+        if (_lostToOutage || LacksChair(draft.At))
         {
             EndAsNotHeld(draft);
         }
-        else if (draft.At >= EndsAt && Votes.Open is null)
+        else if (draft.At >= EndsAt && Votes.Open is null && !AwaitsNextVote(draft.At))
         {
             CloseRoom(draft, by: null);
         }
@@ -219,6 +219,9 @@ internal sealed partial class Room : ITalk
         {
             case EntryKind.Reactions:
                 Reactions.Apply(entry);
+                break;
+            case EntryKind.Vote when entry.Vote is { } vote:
+                NoteVote(vote, entry.At);
                 break;
             case EntryKind.Closing:
                 _warned = true;

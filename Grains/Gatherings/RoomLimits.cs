@@ -44,6 +44,10 @@ public static class RoomLimits
     public const string Received = "收到";
     public static readonly TimeSpan DefaultLength = TimeSpan.FromMinutes(30);
     public static readonly TimeSpan LongestLength = TimeSpan.FromHours(4);
+    /// <summary>The longest 主题党日, and the longest that an election keeps its meeting open.</summary>
+    public static readonly TimeSpan WholeDay = TimeSpan.FromHours(24);
+    /// <summary>How long a meeting waits for a vote that follows from the last one.</summary>
+    public static readonly TimeSpan NextVoteWithin = TimeSpan.FromMinutes(15);
     public static readonly TimeSpan PlanAhead = TimeSpan.FromDays(180);
     public static readonly TimeSpan WarnBefore = TimeSpan.FromMinutes(5);
     /// <summary>A device that was lost and comes back within this never left.</summary>

@@ -165,12 +165,12 @@ public static class Rulebook
     // Gatherings
     public static readonly Refusal TopicMissing = new("gathering.topic", "请填写主题，最多 100 个字。", "A topic is needed, at most 100 characters.", 400);
     public static readonly Refusal GatheringId = new("gathering.id", "闪聚编号格式有误。", "The gathering's id is malformed.", 400);
-    public static readonly Refusal LengthOutOfRange = new("gathering.length", "时长应在 5 分钟到 4 小时之间。", "A gathering lasts 5 minutes to 4 hours.", 400);
+    public static readonly Refusal LengthOutOfRange = new("gathering.length", "时长应在 5 分钟到 4 小时之间，主题党日最长 24 小时。", "A gathering lasts 5 minutes to 4 hours, a theme day up to 24.", 400);
     public static readonly Refusal OpensAtPast = new("gathering.opens-at", "开始时间应在现在到 180 天之内。", "A gathering can start at any time from now to 180 days ahead.", 400);
     public static readonly Refusal HasOpened = new("gathering.has-opened", "会议已经开始，不能再改期或取消。", "The meeting has started, so it can't be moved or cancelled.");
     public static readonly Refusal NotOpen = new("gathering.not-open", "会议还没有开始或已经结束。", "The gathering is not open.");
     public static readonly Refusal NotInside = new("gathering.not-inside", "请先进入房间。", "Please enter the room first.");
-    public static readonly Refusal ExtendTooLong = new("gathering.extend", "延长后总时长不能超过 4 小时。", "A gathering cannot last longer than 4 hours in all.", 400);
+    public static readonly Refusal ExtendTooLong = new("gathering.extend", "延长后总时长不能超过 4 小时，主题党日和选举不能超过 24 小时。", "A gathering cannot last longer than 4 hours in all, a theme day or an election 24.", 400);
     public static readonly Refusal SlowOutOfRange = new("gathering.slow-mode", "慢速模式为 0 到 60 秒。", "Slow mode is 0 to 60 seconds.", 400);
     public static readonly Refusal AgainTooSoon = new("gathering.again-too-soon", "刚提醒过，请过一分钟再提醒。", "They were reminded a moment ago. Please wait a minute before you remind them again.", 429);
     public static readonly Refusal ExcuseReason = new("gathering.excuse-reason", "请填写请假事由，最多 200 个字。", "An excuse needs a reason of at most 200 characters.", 400);
@@ -469,7 +469,7 @@ public static class Rulebook
     public static readonly Refusal ExclusionDecided = new("exclusion.decided", "这项申请已经办理。", "This request has already been decided.");
     public static readonly Refusal ExclusionOwn = new("exclusion.own", "不能审批自己提出的或关于自己的申请。", "You can't decide a request that you made or that is about you.", 403);
     public static readonly Refusal ExclusionConsent = new("exclusion.consent", "没有经上级同意的不计入应到人员。", "The level above has not consented to any exclusion.");
-    public static readonly Refusal ExclusionFirst = new("exclusion.first", "不计入应到的人员须在其他表决之前表决。", "The meeting votes on exclusions before anything else.");
+    public static readonly Refusal ExclusionFirst = new("exclusion.first", "不计入应到的人员须在其他表决之前表决；有选举的，须在第一轮投票开始之前。", "The meeting votes on exclusions first or, in an election, before the first ballot opens.");
     public static readonly Refusal AdmissionReview = new("admission.review", "接收预备党员前，须完成预审并确定两名入党介绍人。", "An admission needs a completed preliminary review and two introducers.");
     public static readonly Refusal AdmissionIntroducers = new("admission.introducers", "请选择两名不同的正式党员作为入党介绍人。", "Choose two different full members as introducers.", 400);
     public static readonly Refusal AdmissionConduct = new("admission.conduct", "请填写本人的主要表现，它将写入决议。", "Describe the person's conduct. It goes into the resolution.", 400);

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Desks;
+using Grains.Elections;
 using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Organisation;
@@ -28,7 +29,8 @@ public sealed record AskExclusion(string? RequestId, string? Member, [property: 
 public sealed record DecideExclusion(string? RequestId, [property: JsonRequired] ExclusionState State, string? Reason = null);
 
 /// <summary>An organisation asks, the level above consents, and a meeting votes. One consent serves one meeting.</summary>
-public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation) : IFeature, IVoteTopic, IDesk
+public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, ElectionStore elections)
+    : IFeature, IVoteTopic, IDesk
 {
     public const string Topic = "exclusion";
     private const int MostListed = 500;
@@ -80,7 +82,7 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
 
     public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked)
     {
-        if (meeting.Votes.Any(static vote => vote.State == VoteState.Closed))
+        if (await IsTooLate(meeting))
         {
             return Rulebook.ExclusionFirst;
         }
@@ -108,6 +110,19 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
             """, cancellation))
         .Where(row => DataRights.AskStanding(officer, row.Kind, row.Path) is null)
         .Select(static row => new Matter(MatterKind.Exclusion, row.Id, row.Name, row.Since, null));
+
+    // What a meeting decides before it elects, such as the method, does not fix the election's base.
+    private async Task<bool> IsTooLate(Meeting meeting)
+    {
+        if (meeting.Votes.Any(static vote => vote.Topic == ElectionVotes.Ballot))
+        {
+            return true;
+        }
+
+        return meeting.Votes.Any(static vote => vote.State == VoteState.Closed)
+            && (meeting.Charter.Type != GatheringType.BranchMeeting
+                || await elections.Running(meeting.Charter.Node) is null or { Stage: ElectionStage.Elected });
+    }
 
     private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Charter.Node} and state = 'Consented'";
 

@@ -96,7 +96,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints ? Rulebook.MeetingPlace
         : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null) ? Rulebook.Agenda
         : asked.Decisions?.Length > DecisionsMost || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true ? Rulebook.DecisionEmpty
-        : asked.Minutes < ShortestMinutes || asked.Minutes > RoomLimits.LongestLength.TotalMinutes ? Rulebook.LengthOutOfRange
+        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes ? Rulebook.LengthOutOfRange
         : !IsRecent(asked.HeldAt, now) || asked.HeldAt > now.AddMinutes(-asked.Minutes).Ms() ? Rulebook.LateTime
         : null;
 

@@ -21,6 +21,9 @@ internal interface IVoteStore
 
     /// <summary>The voters on the frozen roster who have since lost their vote by a transfer or a change of standing.</summary>
     Task<IReadOnlyList<string>> Lost(GatheringCharter charter);
+
+    /// <summary>Whether the election still has seats to fill.</summary>
+    Task<bool> IsUnfinished(string election);
 }
 
 /// <summary>Loads votes, and deletes what secret votes leave behind.</summary>
@@ -41,6 +44,9 @@ internal sealed class VoteStore(HubDatabase database, CommandRunner commands, Vo
     }
 
     public Task<MeetingPolicy> Policy(DateTimeOffset heldAt) => policies.On(calendar.DateOf(heldAt));
+
+    public async Task<bool> IsUnfinished(string election) => await database.First<string>(
+        $"select id from election where id = {election} and stage in ('Nominating', 'Proposed', 'Voting')") is not null;
 
     public Task<long> LastChange() => database.First<long>($"select coalesce(max(seq), 0) from organisation_change");
 

@@ -131,7 +131,7 @@ internal sealed class Voting(Room room, Draft draft)
         End(box, box.Vote with { State = VoteState.Void, VoidReason = reason }, by, VoteActions.Void);
 
     /// <summary>Time never closes a vote. It only voids one that was abandoned or can no longer be counted.</summary>
-    public void Beat(DateTimeOffset meetingEnds)
+    public void Beat(DateTimeOffset overtimeBegins)
     {
         if (Book.Open is not { } box)
         {
@@ -143,7 +143,7 @@ internal sealed class Voting(Room room, Draft draft)
         {
             Void(box, Hub, "系统故障后无法读取已收到的票，须重新投票");
         }
-        else if (draft.At >= meetingEnds + Overtime)
+        else if (draft.At >= overtimeBegins + Overtime)
         {
             Void(box, Hub, "会议预定结束 60 分钟后仍未结束表决");
         }

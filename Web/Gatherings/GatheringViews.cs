@@ -8,7 +8,7 @@ using Web.Live.Wire;
 namespace Web.Gatherings;
 
 /// <summary>A summons. <paramref name="Id"/> is the caller's own, so that a retry opens the gathering once.</summary>
-/// <param name="Minutes">Length, 5–240; 30 where absent.</param>
+/// <param name="Minutes">Length, 5–240, or up to 1,440 for a 主题党日; 30 where absent.</param>
 /// <param name="OpensAt">Unix milliseconds, up to 180 days ahead; now where absent.</param>
 /// <param name="Emergency">Why phones ring in people's quiet hours, too. It is put on record.</param>
 /// <param name="Agenda">If absent, the agenda that is offered for the kind.</param>

@@ -112,7 +112,7 @@ public sealed class GuestRoutes : IRoutes
             return refusal.Rule == Rulebook.NotFound.Rule ? Rulebook.NotOpen : refusal;
         }
 
-        var options = SessionCookie.Options(context.Request, RoomLimits.LongestLength);
+        var options = SessionCookie.Options(context.Request, RoomLimits.WholeDay);
         options.Path = $"/api/guest/{id}";
         context.Response.Cookies.Append(GuestCaller.Cookie, token, options);
         return Answers.Done(null);

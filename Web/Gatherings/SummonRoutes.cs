@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
 using Grains.Gatherings;
+using Grains.Organisation;
 using Grains.Rules;
-using Grains.Votes;
 using Grains.Text;
 using Grains.Time;
+using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -83,7 +84,8 @@ public sealed partial class SummonRoutes : IRoutes
             return fields.Refuse();
         }
 
-        var (node, type) = (await summoning.Find(by, asked.Node!), asked.Type!.Value);
+        var node = await summoning.Find(by, asked.Node!);
+        var type = KindMeant(asked, node);
         if ((node is null ? Rulebook.NotFound : await summoning.Ask(by, node, type)) is { } refusal)
         {
             return refusal;
@@ -110,6 +112,13 @@ public sealed partial class SummonRoutes : IRoutes
             : answer.Refusal ?? Rulebook.Unavailable;
     }
 
+    // Programs from before there were agendas say democraticLife for the 生活会 of a whole branch.
+    private static GatheringType KindMeant(SummonRequest asked, NodeRow? node) =>
+        asked is { Type: GatheringType.DemocraticLife, Agenda: null }
+        && node?.Kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group
+            ? GatheringType.OrganisationalLife
+            : asked.Type!.Value;
+
     private static GatheringCharter Filled(GatheringCharter blank, SummonRequest asked) => blank with
     {
         Id = asked.Id!,
@@ -133,7 +142,8 @@ public sealed partial class SummonRoutes : IRoutes
         .Check("place", PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints, Rulebook.MeetingPlace)
         .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, Rulebook.Agenda)
         .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, Rulebook.KindGuests)
-        .Check("minutes", minutes >= ShortestMinutes && minutes <= RoomLimits.LongestLength.TotalMinutes, Rulebook.LengthOutOfRange)
+        .Check("minutes", minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
+            Rulebook.LengthOutOfRange)
         // The grain decides how far in the past it may be.
         .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), Rulebook.OpensAtPast);
 

@@ -29,6 +29,7 @@ import KindChoice from './KindChoice.vue'
 import { useOffer } from './useOffer'
 
 const LENGTHS = [15, 30, 45, 60, 90, 120]
+const THEME_DAY_LENGTHS = [...LENGTHS, 240, 480, 720, 1440]
 const DEFAULT_MINUTES = 30
 const LEAD_MS = 30 * 60_000
 /** From so many people on it is asked once more before they are called. */
@@ -97,6 +98,12 @@ const called = computed(() => {
   const scope = members.value > (node.value?.members ?? 0) ? 'withBelow' : 'onlyHere'
   return t(`summon.${kind.value?.hasScope ? scope : 'byKind'}`, { name: node.value?.name ?? '' })
 })
+
+const lengths = computed(() => (type.value === 'themeDay' ? THEME_DAY_LENGTHS : LENGTHS))
+watch(lengths, (next) => {
+  if (!next.includes(minutes.value)) minutes.value = DEFAULT_MINUTES
+})
+const lengthText = (n: number) => LENGTHS.includes(n) ? t('common.minutes', { n }) : t('summon.hours', { n: n / 60 })
 
 const agenda = shallowRef<AgendaItem[]>([])
 let untouched = agenda.value
@@ -275,9 +282,9 @@ function submit() {
         <fieldset>
           <legend class="legend">{{ t('summon.minutes') }}</legend>
           <div class="choices">
-            <label v-for="it in LENGTHS" :key="it" class="choice">
+            <label v-for="it in lengths" :key="it" class="choice">
               <input v-model="minutes" type="radio" name="minutes" :value="it" />
-              <span>{{ t('common.minutes', { n: it }) }}</span>
+              <span>{{ lengthText(it) }}</span>
             </label>
           </div>
         </fieldset>
@@ -343,7 +350,7 @@ function submit() {
         <h3>{{ said }}</h3>
         <p class="small quiet">
           {{ planned && !past ? dayClock(fromField(opensAt)) : t('summon.nowWhen') }} ·
-          {{ t('common.minutes', { n: minutes }) }}
+          {{ lengthText(minutes) }}
         </p>
       </div>
       <ConfirmSheet

@@ -10,6 +10,7 @@ const words: typeof zh = {
   topic: 'Topic',
   topicHint: 'Say it in one line',
   topicDefault: '{name}: flash gathering',
+  hours: '{n} hours',
   minutes: 'Length',
   when: 'When',
   nowWhen: 'Right now',

@@ -8,6 +8,7 @@ export default {
   topic: '主题',
   topicHint: '一句话说清楚',
   topicDefault: '{name}闪聚',
+  hours: '{n} 小时',
   minutes: '时长',
   when: '时间',
   nowWhen: '马上开始',

@@ -1,0 +1,22 @@
+using Grains.Plans;
+
+namespace Grains.Gatherings;
+
+/// <summary>A meeting to which nobody could come, because the hub was down, is not held. So nobody is absent.</summary>
+internal sealed partial class Room
+{
+    private static readonly TimeSpan TimeToCome = TimeSpan.FromMinutes(1);
+    private bool _lostToOutage;
+
+    /// <summary>Its whole time has passed before it could open.</summary>
+    public void Miss(Draft draft)
+    {
+        CallOff(draft, GatheringState.NotHeld, reason: null);
+        draft.Audit("hub", PlanActions.NotHeld, Id);
+    }
+
+    /// <summary>An open room is loaded again. If the hub went down as it opened and its time is over, the next beat calls it off.</summary>
+    public void NoteOutage(DateTimeOffset from, DateTimeOffset until) => _lostToOutage =
+        !Charter.Trial && until >= EndsAt && from - Terms.OpenedAt < TimeToCome && Decisions.Count == 0 && Votes.All.Length == 0
+        && Attendance.People.All(who => who.Messages == 0 && (who.FirstIn is null || who.Member == Chair.Member));
+}
