@@ -28,6 +28,9 @@ public sealed partial class CaseFile
         : Row.IsRunning ? (Row.LateAt is null ? Deadline : null)
         : Row.ClosesAt;
 
+    /// <summary>Its time has run out, and the clock's next step closes it.</summary>
+    internal bool HasRunOut => WakesAt <= Now && !IsPaused && (!Row.IsRunning || Terms.Lapses);
+
     /// <summary>Moves the deadline for the answer. Whether and how often is the kind's to say.</summary>
     public void Extend(Limit by, string reason = "")
     {

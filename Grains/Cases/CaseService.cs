@@ -102,7 +102,9 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
             return Rulebook.NotFound;
         }
 
-        return Commit(file, await decide(file));
+        // A step that comes too late finds the case closed, whether or not the clock has had its turn.
+        var closing = file.HasRunOut && file.Tick() is { } step ? await store[file.Row.Kind].After(step, file) : new Changes();
+        return Commit(file, closing.Then(await decide(file)));
     }
 
     private static Changes Commit(CaseFile file, Changes own) => own.Refusal ?? CaseNews.Commit(file).Then(own);

@@ -240,7 +240,7 @@ internal sealed partial class Room
         // A reason can be taken back at any time.
         var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
         // Nobody could answer beforehand if the gathering was called on the spot.
-        if (Charter.RepliesClosed(Terms) && !IsOfficer(excuse.By) && !forgets)
+        if (Charter.WasPlanned() && !Charter.IsAhead(Terms, draft.At) && !IsOfficer(excuse.By) && !forgets)
         {
             return Refuse(Rulebook.ExcuseLate);
         }

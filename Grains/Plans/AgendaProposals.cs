@@ -30,7 +30,7 @@ public sealed class AgendaProposals(
     public Task<Refusal?> Propose(Actor by, GatheringSummary meeting, ProposeItem asked) => commands.Run(by.Member, asked.RequestId, $"propose {meeting.Charter.Id}", async now =>
     {
         var id = meeting.Charter.Id;
-        if (meeting.Terms.State != GatheringState.Planned)
+        if (!meeting.Charter.IsAhead(meeting.Terms, now))
         {
             return Rulebook.PlanOver;
         }

@@ -27,6 +27,10 @@ public static class PlanRules
 
     public static bool WasPlanned(this GatheringCharter charter) => charter.OpensAt > charter.SummonedAt;
 
+    /// <summary>Its time has not come. The state alone does not say so, because it changes only at the next tick.</summary>
+    public static bool IsAhead(this GatheringCharter charter, GatheringTerms terms, DateTimeOffset now) =>
+        terms.State == GatheringState.Planned && now < charter.OpensAt;
+
     /// <summary>Members had until the opening of a planned meeting to enter 请假.</summary>
     public static bool RepliesClosed(this GatheringCharter charter, GatheringTerms terms) => terms.State == GatheringState.Open && charter.WasPlanned();
 

@@ -73,7 +73,7 @@ internal sealed partial class Room
     internal RoomAnswer DecideReschedule(Reschedule to, Draft draft)
     {
         var (opensAt, place) = (to.OpensAt.WholeMilliseconds(), PlainText.Clean(to.Place ?? Charter.Place));
-        if ((AskChange(to.By) ?? AskNewTime(opensAt, draft.At)) is { } refusal)
+        if ((AskChange(to.By, draft.At) ?? AskNewTime(opensAt, draft.At)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -110,7 +110,7 @@ internal sealed partial class Room
         }
 
         var reason = PlanRules.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
-        if ((AskChange(cancel.By) ?? (reason is null ? Rulebook.PlanReason : null)) is { } refusal)
+        if ((AskChange(cancel.By, draft.At) ?? (reason is null ? Rulebook.PlanReason : null)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -142,10 +142,10 @@ internal sealed partial class Room
         draft.News.Add(("closed", null));
     }
 
-    private Refusal? AskChange(Actor by) => Terms.State switch
+    private Refusal? AskChange(Actor by, DateTimeOffset now) => Terms.State switch
     {
         _ when !PlanRules.MayArrange(Charter, by) => Rulebook.OfficerOnly,
-        GatheringState.Planned => null,
+        _ when Charter.IsAhead(Terms, now) => null,
         var state when state.IsCalledOff() => Rulebook.PlanOver,
         _ => Rulebook.HasOpened,
     };

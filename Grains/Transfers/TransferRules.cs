@@ -21,8 +21,12 @@ internal sealed class TransferRules(
     private const string Notice = "transfer";
     private static readonly JsonSerializerOptions AbsentNulls = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
+    /// <summary>Also before the clock has had its turn.</summary>
+    private bool HasExpired => TransferPath.IsRunning(it.State) && it.ExpiresAt <= now;
+
     public Changes Decide(Actor by, TransferCommand command) => command switch
     {
+        SendTransfer when HasExpired && by.Member == it.Member => Rulebook.TransferClosed,
         SendTransfer => Send(by),
         AdvanceTransfer { From: { } from } advance => Advance(by, from, (advance.Letter ?? "").Trim(), advance.Days ?? TransferLimits.LetterDays),
         ReturnTransfer back => Return(by, PlainText.Clean(back.Why)),
@@ -102,7 +106,7 @@ internal sealed class TransferRules(
 
         var (issues, receives) = (it.State == TransferState.SourceBranchOk, it.State == TransferState.InTransit);
         var shown = papers.Any(static p => p is { Slot: PaperSlot.CommitteeLetter, Accepted: not false });
-        var refusal = TransferPath.IsClosed(it.State) ? Rulebook.TransferClosed
+        var refusal = TransferPath.IsClosed(it.State) || HasExpired ? Rulebook.TransferClosed
             : from != it.State ? Rulebook.TransferState
             : AskHands(by)
             ?? (letter.Length > TransferLimits.LetterLength || letter.Any(char.IsControl)
@@ -124,7 +128,7 @@ internal sealed class TransferRules(
 
     private Changes Return(Actor by, string why) =>
         it.State == TransferState.Returned ? new Changes()
-        : !TransferPath.IsRunning(it.State) ? Rulebook.TransferClosed
+        : !TransferPath.IsRunning(it.State) || HasExpired ? Rulebook.TransferClosed
         : AskHands(by) is { } hands ? hands
         : PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? Rulebook.TransferReason
         : End(TransferState.Returned, "returned", by, it.DeskName ?? "", why);

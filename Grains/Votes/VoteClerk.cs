@@ -1,5 +1,6 @@
 using Grains.Development;
 using Grains.Gatherings;
+using Grains.Plans;
 using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
@@ -148,7 +149,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
     private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor by, AnnounceVote asked)
     {
-        if (!room.RunsVotes(by) || room.Terms.State != GatheringState.Planned)
+        if (!room.RunsVotes(by) || !room.Charter.IsAhead(room.Terms, draft.At))
         {
             return room.RunsVotes(by) ? Rulebook.HasOpened : Rulebook.ChairOnly;
         }
@@ -180,7 +181,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
     private static VoteAnswer Opine(Room room, Draft draft, Actor by, SendOpinion opinion)
     {
-        if ((room.Terms.State == GatheringState.Planned ? room.AskVoter(by) : Rulebook.OpinionLate) is { } refusal)
+        if ((room.Charter.IsAhead(room.Terms, draft.At) ? room.AskVoter(by) : Rulebook.OpinionLate) is { } refusal)
         {
             return refusal;
         }
