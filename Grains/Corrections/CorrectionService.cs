@@ -106,7 +106,7 @@ public sealed class CorrectionService(
     private const int ReasonMost = 500;
     internal const string Notice = "correction";
     /// <summary>The law gives fifteen working days; the hub reminds well before.</summary>
-    internal static readonly TimeSpan Term = TimeSpan.FromDays(15);
+    internal const int TermDays = 15;
     /// <summary>Who decides is reminded, once, of what nobody has answered for that long.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromDays(7);
     /// <summary>Working days in which a disputed figure is decided.</summary>
@@ -148,7 +148,7 @@ public sealed class CorrectionService(
             var id = $"k-{Guid.NewGuid():N}";
             return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
                 insert into correction (id, member, field, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now}, {now + Term}, 'Open')
+                values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now}, {calendar.LastMoment(now, TermDays)}, 'Open')
                 """);
         });
 

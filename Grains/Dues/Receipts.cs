@@ -22,7 +22,7 @@ public sealed record DuesReceipt(
     public DuesBill Covers => DuesBill.FromJson(Bill);
 
     /// <summary>Until when the member can object to a cash receipt.</summary>
-    public DateTimeOffset? DisputeUntil => Channel == PayChannel.Cash && VoidedAt is null ? At.AddDays(30) : null;
+    public DateTimeOffset? DisputeUntil => Channel == PayChannel.Cash && VoidedAt is null ? HubCalendar.Usual.LastMoment(At, 30) : null;
 }
 
 /// <summary>Books dues at the branch they belong to. If that is in other books than took the money, both record the debt.</summary>

@@ -72,7 +72,8 @@ public sealed class BranchTable(
         Sql leaderless = $"not exists (select 1 from office o where o.node = n.id and {Responsible.Leads(now)})";
         Sql idle = $"n.created_at <= {quarter} and not exists (select 1 from held h where h.node = n.id and h.opened_at >= {quarter} and h.valid = 1)";
         Sql needsHelp = $"""
-            ({leaderless} or ({idle}) or exists (select 1 {missed}) or exists (select 1 {unsigned} and d.at < {now.AddDays(-(await policies.Versions(cancellation)).On(today).SignDays)}))
+            ({leaderless} or ({idle}) or exists (select 1 {missed}) or exists (select 1 {unsigned}
+                and d.at < {calendar.FirstMoment(now, (await policies.Versions(cancellation)).On(today).SignDays)}))
             """;
         return (missed, unsigned, leaderless, idle, needsHelp);
     }

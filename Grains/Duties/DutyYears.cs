@@ -92,7 +92,7 @@ public sealed class DutyYears(
             return new DutyCell(
                 period.Id, period.First, last, period.Holds(today), line.State, line.Have, line.Needs, figuresOnly ? null : line.Proof, line.At,
                 line.State == DutyState.Open && left <= CountedDays ? left : null,
-                line.State == DutyState.ToSign && closed?.AddDays(versions.On(period.First).SignDays) < now, reason, reasonBy);
+                line.State == DutyState.ToSign && closed < calendar.FirstMoment(now, versions.On(period.First).SignDays), reason, reasonBy);
         }
     }
 

@@ -30,7 +30,8 @@ public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, Dut
             """, cancellation);
         var signDays = minutes.Count == 0 ? 0 : (await policies.Versions(cancellation)).On(calendar.DateOf(now)).SignDays;
         return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
-            .Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, it.At.AddDays(signDays)) { Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path) })
+            .Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, calendar.LastMoment(it.At, signDays))
+                { Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path) })
             .Concat(flagged.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer)).Select(it => new Matter(MatterKind.Flags, it.Id, it.Topic, it.At, appeals.DueAt(it.At)) { At = it.Node }));
     }
 

@@ -3,6 +3,7 @@ using Grains.Points;
 using Grains.Rules;
 using Grains.Study;
 using Grains.Text;
+using Grains.Time;
 
 namespace Grains.Gatherings;
 
@@ -116,7 +117,7 @@ internal sealed class Moderation(ITalk talk)
             return standing.Text == text ? Done with { At = draft.At } : new RoomAnswer(Rulebook.AppealDecided);
         }
 
-        if (draft.At > talk.Posting.HiddenAt(appeal.Seq) + RoomLimits.AppealWithin)
+        if (talk.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
         {
             return new RoomAnswer(Rulebook.AppealLate);
         }

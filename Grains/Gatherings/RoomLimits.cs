@@ -62,7 +62,7 @@ public static class RoomLimits
     public static readonly TimeSpan AliveEvery = TimeSpan.FromSeconds(5);
     /// <summary>How long an author may change what was said.</summary>
     public static readonly TimeSpan EditWithin = TimeSpan.FromMinutes(10);
-    public static readonly TimeSpan AppealWithin = TimeSpan.FromDays(30);
+    public const int AppealDays = 30;
     public static readonly TimeSpan SummonAgainEvery = TimeSpan.FromMinutes(1);
     /// <summary>A clock on the wall that is off by less is not worth telling the room a new closing time.</summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromSeconds(5);

@@ -1,6 +1,7 @@
 using Grains.Clock;
 using Grains.Elections;
 using Grains.Organisation;
+using Grains.Time;
 using Storage;
 
 namespace Grains.Posts;
@@ -59,11 +60,12 @@ public sealed class PostClock(
             return await OpenBallot(election, branch, candidates, TimeSpan.FromDays(election.VotingDays), now);
         }
 
+        var acceptBy = HubCalendar.Usual.LastMoment(now, PostRules.DaysToAccept);
         var result = ElectionNotices.Send(ElectionNews.PostResult, election.Id, election.Node, await constituencies.PartyMembers(branch), now);
         return Array.ConvertAll(PostRules.Leaders(candidates.Count, counts, election.NeedsMajority), place => candidates[place]) switch
         {
             [] => End(election, PostStage.Unfilled).Then(result),
-            [var winner] => PostElections.Save(election with { Stage = PostStage.Won, Winner = winner.Member, EndsAt = now + PostRules.TimeToAccept })
+            [var winner] => PostElections.Save(election with { Stage = PostStage.Won, Winner = winner.Member, EndsAt = acceptBy })
                 .Then(result).Then(ElectionNotices.Send(ElectionNews.PostWon, election.Id, election.Node, [winner.Member], now)),
             var tied => await OpenBallot(election, branch, tied, PostRules.Runoff, now),
         };

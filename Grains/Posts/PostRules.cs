@@ -34,7 +34,7 @@ public static class PostRules
 {
     public static readonly TimeSpan Runoff = TimeSpan.FromHours(24);
     /// <summary>A winner who never answers must not block the next election.</summary>
-    public static readonly TimeSpan TimeToAccept = TimeSpan.FromDays(14);
+    public const int DaysToAccept = 14;
 
     public static Refusal? AskCall(Constituency branch, CallPostElection asked) => asked switch
     {

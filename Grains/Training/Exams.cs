@@ -30,7 +30,7 @@ public sealed class Exams(
     private const int QuizAttemptsPerDay = 3;
     private const int BatchSize = 200;
     private const char Unanswered = '-';
-    private static readonly TimeSpan OpenAfterClass = TimeSpan.FromDays(7);
+    private const int OpenDaysAfterClass = 7;
 
     /// <summary>Starts an attempt. A running one simply continues, so a second device gains no time.</summary>
     public Task<Refusal?> Start(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"start exam {id}", async now =>
@@ -83,7 +83,7 @@ public sealed class Exams(
         }
 
         // An exam's key stays on the server until the last classmate's time has run out.
-        var (running, review) = (last.Score is null, row.Online ? last.Passed : now >= row.EndsAt + OpenAfterClass + TimeSpan.FromMinutes(row.ExamMinutes));
+        var (running, review) = (last.Score is null, row.Online ? last.Passed : IsOver(row, now.AddMinutes(-row.ExamMinutes)));
         var paper = questions.Zip(last.Answers, (it, choice) =>
             new ExamQuestion(it.Text, it.Options, choice == Unanswered ? null : choice - '0', review ? it.Right : null, review ? it.Why : null));
         return view with { EndsAt = running ? last.EndsAt : null, Score = last.Score, Passed = last.Passed, Questions = running || review ? [.. paper] : [] };
@@ -94,9 +94,11 @@ public sealed class Exams(
         : row.State != ClassState.Open ? Rulebook.TrainingClosed
         : await store.IsExaminer(row.Id, member) ? Rulebook.TrainingExaminer
         : !row.Online && await store.IsPlaced(row.Id, member) != true ? Rulebook.TrainingNoPlace
-        : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || now >= row.EndsAt + OpenAfterClass) ? Rulebook.TrainingExamTime
+        : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || IsOver(row, now)) ? Rulebook.TrainingExamTime
         : AttemptsLeft(row, attempts, now) <= 0 ? Rulebook.TrainingAttempts
         : null;
+
+    private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);
 
     private int AttemptsLeft(ClassRow row, IReadOnlyList<AttemptRow> attempts, DateTimeOffset now) =>
         row.Online ? QuizAttemptsPerDay - attempts.Count(it => calendar.DateOf(it.StartedAt) == calendar.DateOf(now)) : ExamAttempts - attempts.Count;

@@ -21,6 +21,8 @@ internal sealed class TransferRules(
     private const string Notice = "transfer";
     private static readonly JsonSerializerOptions AbsentNulls = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
+    private DateTimeOffset NewExpiry => calendar.LastMoment(now, TransferLimits.ExpiryDays);
+
     /// <summary>Also before the clock has had its turn.</summary>
     private bool HasExpired => TransferPath.IsRunning(it.State) && it.ExpiresAt <= now;
 
@@ -41,7 +43,7 @@ internal sealed class TransferRules(
     public Changes Open(Actor by, IEnumerable<string> members, params TransferState[] states)
     {
         var place = it.Kind == TransferKind.Unit ? map.Source.FirstOrDefault(node => TransferRights.Holds(by, node.Id))?.Name : null;
-        var changes = Pass(it with { ExpiresAt = now.AddDays(TransferLimits.ExpiryDays) }, by, place ?? "", states);
+        var changes = Pass(it with { ExpiresAt = NewExpiry }, by, place ?? "", states);
         foreach (var member in members)
         {
             // A member whom another running case holds takes everything with it.
@@ -87,7 +89,7 @@ internal sealed class TransferRules(
 
     /// <summary>Its return was annulled on appeal: it waits again in the state in which it was returned.</summary>
     public Changes Resume(Actor reviewer, TransferState state) => new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}")
-        .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = now.AddDays(TransferLimits.ExpiryDays) }, reviewer, "", state));
+        .Then(Pass(it with { ClosedAt = null, Why = null, ExpiresAt = NewExpiry }, reviewer, "", state));
 
     /// <summary>Both addressees have receipted.</summary>
     public Changes File() => Save(it with { State = TransferState.Filed, Since = now, ClosedAt = now }, null, ("filed", TransferState.Filed, "", ""));
@@ -195,8 +197,8 @@ internal sealed class TransferRules(
             next = next with { State = state, Since = now };
             next = state switch
             {
-                TransferState.Submitted => next with { SubmittedAt = now, ExpiresAt = now.AddDays(TransferLimits.ExpiryDays) },
-                TransferState.SourceCommitteeIssued => next with { IssuedAt = now, ExpiresAt = now.AddDays(TransferLimits.ExpiryDays) },
+                TransferState.Submitted => next with { SubmittedAt = now, ExpiresAt = NewExpiry },
+                TransferState.SourceCommitteeIssued => next with { IssuedAt = now, ExpiresAt = NewExpiry },
                 TransferState.TargetCommitteeReceived => next with { ReceivedAt = now },
                 TransferState.TargetBranchAccepted => next with { AcceptedAt = now, ReceivedAt = next.ReceivedAt ?? now, ExpiresAt = null },
                 _ => next,

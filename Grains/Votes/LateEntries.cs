@@ -4,6 +4,7 @@ using Grains.Gatherings;
 using Grains.Minutes;
 using Grains.Rules;
 using Grains.Text;
+using Grains.Time;
 using Grains.VirtualBranches;
 using Storage;
 
@@ -26,10 +27,11 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
 {
     private const int ShortestMinutes = 5;
     private const int DecisionsMost = 20;
-    private static readonly TimeSpan Oldest = TimeSpan.FromDays(7);
+    private const int WithinDays = 7;
 
     /// <summary>Whether a meeting that began then can still be entered.</summary>
-    public static bool IsRecent(long heldAt, DateTimeOffset now) => heldAt >= (now - Oldest).Ms() && heldAt <= now.Ms();
+    public static bool IsRecent(long heldAt, DateTimeOffset now) =>
+        heldAt >= HubCalendar.Usual.FirstMoment(now, WithinDays).Ms() && heldAt <= now.Ms();
 
     /// <summary>Returns the meeting's id.</summary>
     public Task<Outcome> Enter(Actor by, string node, EnterLate asked) => commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
