@@ -69,10 +69,22 @@ public sealed record DutyVersions(DutyPolicy[] All)
         from cycle in Enum.GetValues<Cycle>()
         from period in year.Parts(cycle)
         from rule in On(period.First).Duties
-        where rule.Cycle == cycle
+        where rule.Cycle == cycle && !CutsIn(rule, period)
         select (rule, period);
 
     /// <summary>The duties whose running period holds this day.</summary>
     public DutyRule[] Running(DateOnly day) =>
         [.. Schedule(Period.Of(Cycle.Year, day)).Where(it => it.Period.Holds(day)).Select(static it => it.Rule).DistinctBy(static it => it.Id)];
+
+    /// <summary>How long a gathering on this day must last: as when the running period of the duties that it serves began.</summary>
+    public int ShortestMinutes(DateOnly day, Func<DutyRule[], IEnumerable<string>> serves)
+    {
+        var running = All.Length > 1 ? Running(day) : [];
+        var starts = running.IntersectBy(serves(running), static it => it.Id).Select(it => Period.Of(it.Cycle, day).First);
+        return On(starts.Append(day).Min()).ShortestMinutes;
+    }
+
+    /// <summary>A longer period of the same duty, begun under an earlier version, is still running.</summary>
+    private bool CutsIn(DutyRule rule, Period period) => All.Length > 1 && Enum.GetValues<Cycle>().Any(longer =>
+        longer > rule.Cycle && On(Period.Of(longer, period.First).First).Duties.Any(it => it.Id == rule.Id && it.Cycle == longer));
 }

@@ -41,7 +41,8 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
             [.. offered.Select(id => rules.First(it => it.Id == id)).Select(it => new DutyClaim(it.Id, it.Zh, it.En, chosen.Contains(it.Id), rows.Exists(row => row.Serves(it.Id))))],
             await database.First<int>($"select count(*) from gathering g where g.id = {charter.Id} and {Hours.KindOfGathering} = 'GroupStudy'") > 0,
             gathering.State == GatheringState.Signed, judge.IsLongEnough(gathering, versions), charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
-            versions.On(day).ShortestMinutes, gathering.Host is Hosted.Above or Hosted.Club, await Kinds(by, charter, gathering));
+            versions.ShortestMinutes(day, gathering.Duties),
+            gathering.Host is Hosted.Above or Hosted.Club, await Kinds(by, charter, gathering));
     }
 
     /// <summary>Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.</summary>

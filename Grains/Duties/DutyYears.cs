@@ -120,7 +120,7 @@ public sealed class DutyYears(
         var minutes = last is var (opened, closes, _) ? (int)Math.Round((closes - opened).TotalMinutes) : UsualMinutes;
         var agenda = kind.OfferedAgenda();
         var isNamed = duty == DutyIds.SecretaryLesson || Serving.Named(Hosted.Branch, kind, agenda.Select(static it => it.Title), [rule]).Length > 0 || duty == DutyIds.GroupMeeting;
-        minutes = Math.Clamp(minutes, versions.On(today).ShortestMinutes, (int)kind.LongestLength().TotalMinutes);
+        minutes = Math.Clamp(minutes, versions.ShortestMinutes(today, _ => [duty]), (int)kind.LongestLength().TotalMinutes);
         // Where the hour is taken, this one follows.
         var opens = (await plans.Of([(node.Id, node.Path)], versions, now)).Aggregate(
             AsBefore.Propose(last?.OpensAt, period, now, workingDays), (at, other) => at < other.ClosedAt && at?.AddMinutes(minutes) > other.OpenedAt ? other.ClosedAt : at);

@@ -53,7 +53,8 @@ public sealed class GatheringJudge(HubDatabase database, BranchPeople people, Hu
     internal Task<DutyGathering?> Find(string id) => database.First<DutyGathering>($"{DutyGathering.Select} where g.id = {id}");
 
     internal bool IsLongEnough(DutyGathering gathering, DutyVersions versions) =>
-        gathering.EndsAt - gathering.OpensAt >= TimeSpan.FromMinutes(versions.On(calendar.DateOf(gathering.OpensAt)).ShortestMinutes);
+        gathering.EndsAt - gathering.OpensAt
+        >= TimeSpan.FromMinutes(versions.ShortestMinutes(calendar.DateOf(gathering.OpensAt), gathering.Duties));
 
     /// <summary>Of everybody who was expected.</summary>
     internal async Task<MeetingTurnout> Turnout(DutyGathering gathering) => TurnoutOf(await Roster(gathering), await Came(gathering.Id));

@@ -101,7 +101,7 @@ public sealed class Hours(HubDatabase database, TrainingPolicies policies, HubCa
 
     private async Task<IEnumerable<(string Member, int? Target, ExemptionGround? Ground)>> Targets(string[] members, int year)
     {
-        var policy = await policies.On(year == ThisYear ? calendar.DateOf(clock.Now()) : new DateOnly(year, 12, 31));
+        var policy = await policies.On(new DateOnly(year, 1, 1));
         // A running term counts up to its end, so a secretary sees the higher target from January on.
         var posts = (await database.Query<(string Member, DateTimeOffset Since, DateTimeOffset Until)>($"""
             select member, since, coalesce(until, {Span(year).To}) from office where member in {members} and role in {CommitteeRoles} and substr(node, 1, 2) = 'b-'

@@ -11,7 +11,7 @@ namespace Grains.Training;
 [method: ExplicitConstructor]
 public sealed record TrainingPolicy(long Version, int OfficerHours, int CertificateYears, string Reason, string Source, DateOnly Since);
 
-/// <summary>Changes the policy from a day on. Certificates already issued keep their end date.</summary>
+/// <summary>Changes the policy from a day on. A running year keeps its target, and certificates their end date.</summary>
 /// <param name="Version">The last version the officer has seen.</param>
 public sealed record SetTrainingPolicy(string? RequestId, long Version, int OfficerHours, int CertificateYears, string? Reason, string? Source, DateOnly Since);
 
