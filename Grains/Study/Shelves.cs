@@ -147,7 +147,8 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
             else if (now.Study != before.Study)
             {
                 foreach (var (node, item) in await database.Query<(string Node, string Item)>($"""
-                    select p.node, p.item from study_place p join study_item i on i.id = p.item where i.changed > {before.Study}
+                    select coalesce(p.node, i.node) as node, i.id as item from study_item i left join study_place p on p.item = i.id
+                    where i.changed > {before.Study}
                     """))
                 {
                     _held.TryRemove(node, out _);

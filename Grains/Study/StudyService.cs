@@ -119,10 +119,17 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
                 update study_item set col = {text.Column}, stage = {StudyStage.Writing}, revision = revision + 1, title = {title}, body = {body}, author = {text.Author},
                     source = {text.Source}, link = {text.Link}, reprint = {text.Reprint}, open = {asked.Open}, topics = {tags}, studio = {asked.Studio}, plan_at = {planAt},
                     reason = {reason}, edited_name = {by.Name}, edited_at = {now}, quiz = {quiz}
-                where id = {id} and revision = {asked.Revision} and withdrawn_at is null
+                where id = {id} and revision = {asked.Revision} and version = {item.Version} and withdrawn_at is null
                 """);
         changes.May($"insert into study_writer (item, member) values ({id}, {by.Member}) on conflict do nothing").TellPage(node, Notice, id);
-        return (await commands.Run(changes, by.Member), asked.Revision + 1);
+        var recalls = item?.At > now;
+        refusal = await commands.Run(recalls ? Recall(changes, id) : changes, by.Member);
+        if (recalls)
+        {
+            shelves.Forget();
+        }
+
+        return (refusal, asked.Revision + 1);
     }
 
     /// <summary>Asks somebody else to release it.</summary>
@@ -425,6 +432,13 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
         return Seen(TellAuthor(Quiz.Release(changes, item.Id, item.Questions), item), item.Id);
     }
+
+    /// <summary>Takes back a release that has not appeared yet. The edited text needs a release of its own.</summary>
+    private static Changes Recall(Changes changes, string item) => Seen(changes, item)
+        .May($"delete from study_place where item = {item}")
+        .May($"delete from study_text where item = {item}")
+        .May($"delete from quiz_question where item = {item}")
+        .Must($"update study_item set version = 0 where id = {item}");
 
     /// <summary>What readers see from now on: the working text as it is stored.</summary>
     private static Sql TextOf(string item, StudyColumn column, string body, string author, string editor, DateTimeOffset at) => $"""
