@@ -103,9 +103,16 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
         }
 
         // A step that comes too late finds the case closed, whether or not the clock has had its turn.
-        var closing = file.HasRunOut && file.Tick() is { } step ? await store[file.Row.Kind].After(step, file) : new Changes();
-        return Commit(file, closing.Then(await decide(file)));
+        if (file.HasRunOut && by != CaseCaller.Hub)
+        {
+            var refusal = await commands.Run(await Change(CaseCaller.Hub, id, now, Tick));
+            return refusal ?? await Change(by, id, now, decide);
+        }
+
+        return Commit(file, await decide(file));
     }
+
+    private async Task<Changes> Tick(CaseFile file) => file.Tick() is { } step ? await store[file.Row.Kind].After(step, file) : new Changes();
 
     private static Changes Commit(CaseFile file, Changes own) => own.Refusal ?? CaseNews.Commit(file).Then(own);
 
