@@ -8,8 +8,13 @@ namespace Testing;
 /// </summary>
 public static class KnownCalendar
 {
-    // A Monday that is worked changes nothing, but enters its year.
-    public static WorkingDays Days { get; } = OfficialCalendar.With(
-        new HubCalendar(), [],
-        [.. OfficialCalendar.With(new HubCalendar(), [], []).ProvisionalYears.Select(static year => System.Globalization.ISOWeek.ToDateOnly(year, 10, DayOfWeek.Monday))]);
+    public static WorkingDays Days { get; } = With();
+
+    /// <summary>As after an operator has entered these holidays.</summary>
+    public static WorkingDays With(params DateOnly[] holidays)
+    {
+        var official = OfficialCalendar.With(new HubCalendar(), holidays, []);
+        DateOnly[] known = [.. Enumerable.Range(0, 365).Select(new DateOnly(2026, 1, 1).AddDays)];
+        return new WorkingDays(official.Calendar, [.. holidays, .. known.Where(official.IsHoliday)], known.Where(official.IsWorking));
+    }
 }

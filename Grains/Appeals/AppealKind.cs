@@ -24,7 +24,7 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
 {
     public const string Annulled = "annulled";
     internal const string Decider = "decider";
-    private static readonly Limit FirstSteps = Limit.WorkingDays(5);
+    internal static readonly Limit FirstSteps = Limit.WorkingDays(5);
 
     public CaseKind Kind => CaseKind.Appeal;
 

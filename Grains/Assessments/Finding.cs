@@ -59,11 +59,11 @@ public sealed record Finding(
 /// <summary>The way of a finding (ISO 9001, 10.2): pure.</summary>
 public sealed class FindingRules(WorkingDays workingDays) : IFeature
 {
-    private const int PlanDays = 10;
-    private const int ReauditDays = 20;
-    private const int DisputeDays = 5;
+    internal const int PlanDays = 10;
+    internal const int ReauditDays = 20;
+    internal const int DisputeDays = 5;
     /// <summary>For answering a plan or a dispute, and for the last decision.</summary>
-    private const int AnswerDays = 5;
+    internal const int AnswerDays = 5;
     private const int Rounds = 2;
 
     public Finding Raise(string id, string audit, string node, bool major, string text, DateTimeOffset now) =>

@@ -10,7 +10,9 @@ namespace Grains.Cases;
 /// Ends pauses, sends late cases up and closes silent ones. What is due stands in the rows, so a hub that was off catches up when it
 /// starts, and the version of a case lets each clock act once.
 /// </summary>
-public sealed partial class CaseClock(CommandRunner commands, HubDatabase database, CaseStore store, TimeProvider clock, ILogger<CaseClock> log) : IFeature, IDueSource
+public sealed partial class CaseClock(
+    CommandRunner commands, HubDatabase database, CaseStore store, CaseRecount recount, TimeProvider clock, ILogger<CaseClock> log)
+    : IFeature, IDueSource
 {
     /// <summary>Cases in one commit: on SQLite a message waits for it.</summary>
     private const int Some = 200;
@@ -19,6 +21,8 @@ public sealed partial class CaseClock(CommandRunner commands, HubDatabase databa
     private const int Many = 20_000;
 
     private Task _running = Task.CompletedTask;
+
+    public Task RecountDeadlines() => recount.Run();
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

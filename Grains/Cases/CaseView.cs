@@ -15,6 +15,9 @@ public sealed record CaseSummary(
     string Id, CaseKind Kind, string Subject, CaseState State, CaseEnding? Ending, string NodeName, string? AboveName, string? Officer, DateTimeOffset FiledAt,
     DateTimeOffset? NextAt, bool IsPaused, bool IsLate, bool IsMine, CasePartyView[] Parts)
 {
+    /// <summary>The holidays of that year are not entered yet, so <see cref="NextAt"/> may move to a later day.</summary>
+    public bool? IsProvisional { get; init; }
+
     public static CaseSummary Of(CaseFile file)
     {
         var (row, me) = (file.Row, file.Me);
@@ -23,7 +26,10 @@ public sealed record CaseSummary(
         return new CaseSummary(
             row.Id, row.Kind, me?.Role == PartyRole.Consulted ? "" : row.Subject, row.State, row.Ending, file.NameOf(row.Node), row.Above is null ? null : file.NameOf(row.Above),
             file.Handler?.Name, row.FiledAt, file.IsPaused ? file.WakesAt : file.Deadline ?? row.ClosesAt, file.IsPaused, file.IsLate, isMine,
-            [.. CaseView.PartiesOf(file).Where(static it => it.DueAt is not null)]);
+            [.. CaseView.PartiesOf(file).Where(static it => it.DueAt is not null)])
+        {
+            IsProvisional = file.IsProvisional ? true : null,
+        };
     }
 }
 

@@ -110,7 +110,7 @@ public sealed class CorrectionService(
     /// <summary>Who decides is reminded, once, of what nobody has answered for that long.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromDays(7);
     /// <summary>Working days in which a disputed figure is decided.</summary>
-    private const int FigureDays = 5;
+    internal const int FigureDays = 5;
     /// <summary>Reminded of at one turn of the clock; the others wait for the next.</summary>
     private const int RemindedAtOnce = 200;
 

@@ -21,7 +21,7 @@ public sealed class Billing(
     private const int VouchersAtOnce = 100;
     private const int Attempts = 10;
     private const int CaseMonths = 6;
-    private const int FinanceStep = 3;
+    internal const int FinanceStep = 3;
     private const int SecretaryStep = 5;
 
     /// <summary>For a command that changes books, policies or rates: everybody's months from this one on are worked out again.</summary>

@@ -137,6 +137,13 @@ public sealed class EvaluationService(
             .Audit(EvaluationActions.Dispute, by.Member, id).TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
     });
 
+    public Task RecountDeadlines()
+    {
+        Sql graded = $"(select min(n.at) from election_notice n where n.subject = evaluation.id and n.news = 'Graded')";
+        return new StoredDeadline($"evaluation", $"review_ends_at", graded, $"stage = 'Review'")
+            .Recount(database, workingDays, EvaluationRules.DisputeDays);
+    }
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var due in await database.Query<Evaluation>($"select * from evaluation where stage = 'Review' and review_ends_at <= {now} limit 50", cancellation))

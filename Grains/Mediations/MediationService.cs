@@ -12,7 +12,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     private const string MoreTime = "moreTime";
     private const int DatesMost = 12;
     private const int VisitsMost = 100;
-    private static readonly Limit ToJoin = Limit.WorkingDays(5);
+    internal static readonly Limit ToJoin = Limit.WorkingDays(5);
     private static readonly Limit Extension = Limit.CalendarDays(30);
 
     /// <summary>What is written here is for the mediator. The other side learns of the case when the mediator invites it.</summary>

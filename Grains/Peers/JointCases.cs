@@ -24,7 +24,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
 {
     private const string Asked = "asked";
     private const string Helpful = "helpful";
-    private static readonly Limit ToAnswer = Limit.WorkingDays(5);
+    internal static readonly Limit ToAnswer = Limit.WorkingDays(5);
 
     /// <summary>So that one that both have forgotten does not stay among their open cases for ever.</summary>
     private static readonly Limit Longest = Limit.Months(12);

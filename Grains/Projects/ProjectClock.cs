@@ -12,6 +12,14 @@ public sealed class ProjectClock(CommandRunner commands, HubDatabase database, P
     private const int GraceDays = 5;
     private static readonly TimeSpan Night = TimeSpan.FromHours(7);
 
+    public async Task RecountDeadlines()
+    {
+        Sql last = $"(select max(e.at) from project_entry e where e.project = project.id)";
+        Sql asked = $"{last} - case when step is null then {(long)Night.TotalMilliseconds} else 0 end";
+        await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null").Recount(database, workingDays, QuietDays);
+        await new StoredDeadline($"project", $"due_at", asked, $"state = 'Asked'").Recount(database, workingDays, GraceDays);
+    }
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var row in await projects.Read($"p.due_at <= {now}"))

@@ -41,7 +41,7 @@ public sealed record ResultList(ResultLine[] Lines, bool More);
 public sealed class ResultService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, WorkingDays workingDays) : IFeature, IDesk, INodeEnds
 {
     public const string Notice = "result";
-    private const int ConfirmDays = 5;
+    internal const int ConfirmDays = 5;
     private const int TextMost = 500;
     private const int PeopleMost = 50;
     private const int WaitingMost = 20;

@@ -12,7 +12,7 @@ public sealed class SecretaryFileService(
     CommandRunner commands, HubDatabase database, FileTerms terms, SecretaryFileQueries files, Goals goals, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock)
     : IFeature, IDesk
 {
-    private const int AnswerDays = 5;
+    internal const int AnswerDays = 5;
 
     public Task<Refusal?> Write(Actor by, string member, WriteDebrief asked) => commands.Run(by.Member, asked.RequestId, $"debrief {asked.Year} {asked.Part}", async now =>
     {

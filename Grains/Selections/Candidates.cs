@@ -11,7 +11,7 @@ public sealed class Candidates(CommandRunner commands, HubDatabase database, Sel
 {
     /// <summary>Applications without an account in one selection: a flood fills no more than this.</summary>
     private const int StrangersMost = 1_000;
-    private const int DisputeDays = 5;
+    internal const int DisputeDays = 5;
 
     /// <param name="by">Null for somebody without an account. They are compared with the other candidates only, never with the roster.</param>
     public Task<Refusal?> Apply(Actor? by, string id, EnterSelection asked) =>

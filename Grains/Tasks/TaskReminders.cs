@@ -32,6 +32,16 @@ public sealed class TaskReminders(CommandRunner commands, HubDatabase database, 
         where r.member = {member} and r.at > {since} order by r.at desc, r.measure limit {Paging.Default}
         """, cancellation);
 
+    public async Task RecountDeadlines()
+    {
+        Sql overdue = $"reminded = {TaskReminder.Overdue} and remind_at is not null";
+        foreach (var deadline in await database.Query<DateOnly>($"select distinct deadline from task_measure where {overdue}"))
+        {
+            var next = After(TaskReminder.Overdue, deadline);
+            await database.Execute($"update task_measure set remind_at = {next} where {overdue} and deadline = {deadline} and remind_at < {next}");
+        }
+    }
+
     /// <summary>The clock does not wait for the proofs to be read.</summary>
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

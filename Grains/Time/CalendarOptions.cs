@@ -6,7 +6,7 @@ namespace Grains.Time;
 [Section("Calendar", Applies.AfterRestart)]
 public sealed class CalendarOptions
 {
-    /// <summary>Public holidays, as yyyy-MM-dd. A year of which no day is named here or below has the official ones where the hub knows them, and else the statutory ones.</summary>
+    /// <summary>Public holidays, as yyyy-MM-dd. They add to those that the hub knows.</summary>
     public IList<DateOnly> Holidays { get; set; } = [];
 
     /// <summary>Saturdays and Sundays that are worked in exchange for a holiday.</summary>
@@ -23,14 +23,13 @@ public static class OfficialCalendar
 
     private static readonly DateOnly[] Worked = [new(2026, 1, 4), new(2026, 2, 14), new(2026, 2, 28), new(2026, 5, 9), new(2026, 9, 20), new(2026, 10, 10)];
 
-    /// <summary>The operator's days for each year of which they name one, and for the other years the official days or else the statutory ones.</summary>
+    /// <summary>The operator's days, on top of the official ones or, in later years, the statutory ones.</summary>
     public static WorkingDays With(HubCalendar calendar, DateOnly[] holidays, DateOnly[] worked)
     {
         var named = holidays.Concat(worked).Select(static day => day.Year).ToHashSet();
-        int[] provisional = [.. Enumerable.Range(Holidays[^1].Year + 1, StatutoryHolidays.LastYear - Holidays[^1].Year).Except(named)];
-        return new WorkingDays(
-            calendar, [.. holidays, .. Holidays.Where(day => !named.Contains(day.Year)), .. provisional.SelectMany(StatutoryHolidays.Of)],
-            worked.Concat(Worked.Where(day => !named.Contains(day.Year)))) { ProvisionalYears = provisional };
+        int[] later = [.. Enumerable.Range(Holidays[^1].Year + 1, StatutoryHolidays.LastYear - Holidays[^1].Year)];
+        DateOnly[] off = [.. holidays, .. Holidays, .. later.SelectMany(StatutoryHolidays.Of)];
+        return new WorkingDays(calendar, off, worked.Concat(Worked.Except(holidays))) { ProvisionalYears = [.. later.Except(named)] };
     }
 
     private static IEnumerable<DateOnly> Days(int year, int month, int first, int last) => Enumerable.Range(first, last - first + 1).Select(day => new DateOnly(year, month, day));

@@ -12,6 +12,6 @@ public sealed class CalendarWatch(WorkingDays days) : IFeature, IWatch
             $"calendar {year}",
             $"还没有填写 {year} 年的放假安排，时限暂时只按法定节假日计算，不含调休。请按国务院的通知在「设置 → 节假日」里填写。",
             $"Nobody has entered the holidays of {year}, so deadlines count the statutory days only, without bridges or worked weekends. Enter the State Council's notice under Settings → Holidays.",
-            "/admin/settings", Rings: false)));
+            "/admin/settings")));
     }
 }

@@ -46,6 +46,19 @@ public sealed class WorkingDays(HubCalendar calendar, IEnumerable<DateOnly> holi
     /// <summary>A deadline at 24:00, moved by so much.</summary>
     public DateTimeOffset Later(DateTimeOffset deadline, Limit by) => by.Count == 0 ? deadline : EndOf(deadline.AddTicks(-1), by);
 
+    /// <summary>A stored deadline, counted again. Only holidays move it, and only to a later day.</summary>
+    public DateTimeOffset Recount(DateTimeOffset deadline, DateTimeOffset from, int days) =>
+        HasHoliday(from, deadline) && EndOf(from, days) is var end && end > deadline ? end : deadline;
+
+    public bool HasHoliday(DateTimeOffset from, DateTimeOffset to)
+    {
+        var first = calendar.DateOf(from);
+        return Enumerable.Range(1, Math.Max(0, calendar.DateOf(to).DayNumber - first.DayNumber)).Select(first.AddDays).Any(IsHoliday);
+    }
+
+    /// <summary>Whether a deadline at 24:00 lies in a year whose holidays are still to be entered.</summary>
+    public bool IsProvisional(DateTimeOffset deadline) => ProvisionalYears.Contains(calendar.DateOf(deadline.AddTicks(-1)).Year);
+
     /// <summary>Working days after the day of <paramref name="from"/>, up to and with the day of <paramref name="to"/>.</summary>
     public int Between(DateTimeOffset from, DateTimeOffset to)
     {

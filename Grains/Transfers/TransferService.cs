@@ -153,6 +153,19 @@ public sealed class TransferService(
             : changes;
     });
 
+    public async Task RecountDeadlines()
+    {
+        var (step, remind) = (options.Value.StepDays, options.Value.RemindDays);
+        Sql escalated = $"(select max(s.at) from transfer_step s where s.transfer = transfer.id and s.action = 'escalated')";
+        await Recount($"deadline", $"since", $"closed_at is null", step);
+        await Recount($"alarm_at", $"since", $"above is null and reminded = 0", step - remind);
+        await Recount($"alarm_at", $"since", $"above is null and reminded = 1", step);
+        await Recount($"alarm_at", escalated, $"above is not null", step);
+
+        Task Recount(Sql column, Sql from, Sql running, int count) =>
+            new StoredDeadline($"transfer", column, from, running).Recount(database, workingDays, count);
+    }
+
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
         foreach (var id in await queries.Due(now, WokenAtOnce, cancellation))

@@ -176,7 +176,7 @@ const words: typeof zh = {
     'Transfer:RemindDays': 'Working days before the deadline for a reminder',
     'Transfer:FilingRetry': 'Wait before a filing is sent again',
     'Calendar:Holidays':
-      'Public holidays ⚠ Those of 2026 are built in. A later year has only its statutory days until you enter all of its days off.',
+      'Public holidays ⚠ They add to those of 2026 and to the statutory days of later years. Running deadlines move with them.',
     'Calendar:WorkedWeekends': 'Weekend days that are worked',
     'Transfer:Holidays': 'Public holidays (the former setting, which still counts; use “Holidays” instead)',
     'Transfer:WorkedWeekends': 'Weekend days that are worked (the former setting, which still counts)',

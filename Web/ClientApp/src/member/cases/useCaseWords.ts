@@ -21,10 +21,11 @@ export function useCaseWords() {
   /** Who has it, and the next date. */
   function standing(it: CaseSummary) {
     const who = it.officer ? t('cases.with', { name: it.officer }) : it.nodeName
+    const note = it.isProvisional ? t('cases.provisional') : ''
     const next = it.isPaused ? 'paused' : it.isLate ? 'late' : it.state
     return (
       kindOf(it.kind)?.standing?.(it) ??
-      (it.nextAt ? t(`cases.next.${next}`, { who, day: lastDay(it.nextAt) }) : it.nodeName)
+      (it.nextAt ? t(`cases.next.${next}`, { who, day: lastDay(it.nextAt) }) + note : it.nodeName)
     )
   }
 

@@ -46,6 +46,7 @@ const words: typeof zh = {
   },
   above: 'Because it was late, {node} can also act on this case.',
   raiseBy: 'If you disagree, you can take it up one level until {day}.',
+  provisional: ' (provisional until the holidays are announced)',
   parts: 'Parts',
   partDue: 'To respond by {day}',
   partOpen: 'Did not respond',

@@ -38,6 +38,7 @@ export default {
   },
   above: '因为逾期，{node}也可以办理这件事。',
   raiseBy: '不服的，可以在{day}前向上一级提出一次。',
+  provisional: '（暂定，待放假安排公布）',
   parts: '各方进度',
   partDue: '{day}前答复',
   partOpen: '没有答复',
