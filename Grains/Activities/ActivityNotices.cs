@@ -36,7 +36,7 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature
     internal async Task<Changes> Send(ActivityNotice notice, Sql members, Sql? candidates = null, Urgency urgency = Urgency.Soon)
     {
         var (news, subject, title, why, at) = notice;
-        var line = $"{Word.Place}/{at.ToUnixTimeMilliseconds()}";
+        var line = $"{Reasons.Activity}/{at.ToUnixTimeMilliseconds()}";
         var changes = new Changes()
             .May($"""
                 insert into inbox (member, event, urgency, place, at, next_at)

@@ -37,7 +37,8 @@ public sealed class BranchAuditService(
         var audit = Ids.New("ba-");
         var told = await database.Query<string>($"select member from office where node = {id} and role in {Oversight.CommitteeRoles} and ended_at is null");
         return refusal is not null ? refusal : told.Append(asked.Auditor!)
-            .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) => all.May(new Inbox.Word(member, Inbox.Urgency.Digest, now).Line))
+            .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) =>
+                all.May(new Inbox.Word(member, Inbox.Urgency.Digest, now, Inbox.Reasons.Audit).Line))
             .Must(Announced(audit, id, asked.Auditor!, asked.Day!.Value, by.Member, now)).May(AssessmentService.Settled(id))
             .Audit(BranchAuditActions.Announce, id, audit).Answer(audit);
     });

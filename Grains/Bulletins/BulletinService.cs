@@ -81,7 +81,8 @@ public sealed class BulletinService(
             .Aggregate(new Changes(), (all, gone) => all.May($"delete from bulletin_name where bulletin = {row.Id} and member = {gone.Member}"));
         foreach (var person in named.Where(it => before.FirstOrDefault(one => one.Member == it.Member) is not { } known || (isRewritten && known.Agreed == true)))
         {
-            changes.Tell(person.Member, Notice, row.Id).May(new Inbox.Word(person.Member, Inbox.Urgency.Soon, now).Line).May($"""
+            changes.Tell(person.Member, Notice, row.Id);
+            changes.May(new Inbox.Word(person.Member, Inbox.Urgency.Soon, now, Inbox.Reasons.Bulletin).Line).May($"""
                 insert into bulletin_name (bulletin, member, name, at) values ({row.Id}, {person.Member}, {person.Name}, {now})
                 on conflict (bulletin, member) do update set agreed = null, at = excluded.at
                 """);

@@ -33,7 +33,7 @@ public sealed class ElectionNotices(HubDatabase database) : IFeature
 
     internal static Changes Send(ElectionNews news, string subject, string node, IEnumerable<string> members, DateTimeOffset now)
     {
-        var (people, line) = (members.Distinct().ToArray(), $"{Word.Place}/{now.ToUnixTimeMilliseconds()}");
+        var (people, line) = (members.Distinct().ToArray(), $"{Reasons.Election}/{now.ToUnixTimeMilliseconds()}");
         var changes = new Changes()
             .Insert($"inbox (member, event, urgency, place, at, next_at)", people, member => $"{member}, {line}, {Urgency.Soon}, {Word.Place}, {now}, {now}", $"on conflict do nothing")
             .Insert($"election_notice (member, subject, node, news, at)", people, member => $"{member}, {subject}, {node}, {news}, {now}",

@@ -22,9 +22,11 @@ namespace Grains.Inbox;
 /// </summary>
 public sealed partial class Dispatcher(
     HubDatabase database, IEnumerable<IChannel> channels, Sms sms, ChannelHealth health, MessagePolicies policies, IOptions<InboxOptions> hub, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock,
-    RestoreHold hold, ILogger<Dispatcher> log) : IFeature, IDueSource
+    RestoreHold hold, Reasons reasons, ILogger<Dispatcher> log) : IFeature, IDueSource
 {
     private const int Page = 2_000;
+    /// <summary>People whose lines are checked before any of them is rung.</summary>
+    private const int CheckedAtOnce = 200;
     /// <summary>Calls that one channel takes at the same time.</summary>
     private const int Beside = 4;
     private const int SmsBeside = 16;
@@ -73,7 +75,12 @@ public sealed partial class Dispatcher(
                 Tell(grains, moves[new Move(Step.Over)]);
                 var calls = moves[new Move(Step.Message)].ToList();
                 await Next(calls, now + SetAside);
-                begun.Add(Guard(() => Ring(grains, calls, now)));
+                var doubted = calls.Where(static line => Reasons.CanLapse(line.Event)).Select(static line => line.Member).ToHashSet();
+                // What is urgent waits for no other line's check.
+                var checks = calls.ToLookup(line =>
+                    doubted.Contains(line.Member) && line.Urgency is not (Urgency.Now or Urgency.Emergency or Urgency.Security));
+                begun.Add(Guard(() => Ring(grains, [.. checks[false]], now)));
+                begun.Add(Guard(() => CheckAndRing(grains, checks[true], now)));
                 var texts = moves[new Move(Step.Sms)].ToList();
                 await Next(texts, at: null);
                 begun.Add(Guard(() => Text(grains, texts, now)));
@@ -130,6 +137,29 @@ public sealed partial class Dispatcher(
     {
         var nodes = due.Where(line => line.Urgency is Urgency.Now or Urgency.Emergency && line.At + Escalation.ShownWithin > now).Select(static line => line.Node).Distinct();
         return [.. (await Task.WhenAll(nodes.Select(node => grains.GetGrain<IBranchGrain>(node).Online()))).SelectMany(static online => online)];
+    }
+
+    /// <summary>Rings for the lines that still have their reason. Those for which the time does not suffice fall due again.</summary>
+    private async Task CheckAndRing(IGrainFactory grains, IEnumerable<DueLine> lines, DateTimeOffset now)
+    {
+        var rung = new List<Task>();
+        foreach (var people in lines.GroupBy(static line => line.Member).Chunk(CheckedAtOnce).TakeWhile(_ => clock.Now() - now < SetAside / 2))
+        {
+            var standing = new List<DueLine>();
+            foreach (var alike in people.SelectMany(static person => person).GroupBy(static line => line.Event))
+            {
+                await Guard(async () =>
+                {
+                    var members = await reasons.StillFor(alike.Key, [.. alike.Select(static line => line.Member)], now);
+                    await Next(alike.ExceptBy(members, static line => line.Member), at: null);
+                    standing.AddRange(alike.IntersectBy(members, static line => line.Member));
+                });
+            }
+
+            rung.Add(Guard(() => Ring(grains, standing, now)));
+        }
+
+        await Task.WhenAll(rung);
     }
 
     /// <summary>What is due for one person is one message, whatever it is about.</summary>

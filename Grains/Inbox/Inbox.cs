@@ -45,7 +45,8 @@ public sealed class InboxOptions
 /// Something about one member alone, such as a message of theirs that was hidden: a statement of whatever causes it. It
 /// leads to the page of their notices.
 /// </summary>
-internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At) : IRoomFact
+/// <param name="Kind">One of <see cref="Reasons"/>, where it asks for something that may be done before the phone rings.</param>
+internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, string Kind = Word.Place) : IRoomFact
 {
     public const string Place = "me";
 
@@ -54,7 +55,7 @@ internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At) :
     /// <summary>An account was reset. Its owner may have lost every other channel with it, so an SMS goes out too.</summary>
     public bool IsReset { get; init; }
 
-    private string Event => $"{(IsReset ? Reset : Place)}/{At.ToUnixTimeMilliseconds()}";
+    private string Event => $"{(IsReset ? Reset : Kind)}/{At.ToUnixTimeMilliseconds()}";
 
     public static bool IsOfReset(string line) => line.StartsWith($"{Reset}/", StringComparison.Ordinal);
 

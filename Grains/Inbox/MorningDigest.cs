@@ -1,6 +1,4 @@
 using Grains.Clock;
-using Grains.Desks;
-using Grains.Organisation;
 using Grains.Time;
 using Storage;
 
@@ -12,7 +10,7 @@ namespace Grains.Inbox;
 /// A hub that was off for that hour makes up for it on the same day.
 /// </summary>
 public sealed class MorningDigest(
-    HubDatabase database, IOrganisationStore organisation, DeskService desk, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
+    HubDatabase database, Reasons reasons, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock)
     : IFeature, IDueSource
 {
     internal const string Place = "desk";
@@ -60,17 +58,13 @@ public sealed class MorningDigest(
             where o.ended_at is null and o.member > {after} and exists (select 1 from contact c where c.member = o.member)
             order by o.member limit {Some}
             """);
-        foreach (var (member, officer) in await organisation.Actors([.. officers], CancellationToken.None))
+        foreach (var member in await reasons.WithWork(officers))
         {
-            // What was put off, or is somebody else's to do, rings no phone.
-            if (Array.Exists((await desk.Read(officer)).Matters, static it => !it.Theirs && !it.Quiet))
-            {
-                // One moment for all: what reads alike is handed over together.
-                await database.Execute($"""
-                    insert into inbox (member, event, urgency, place, at, next_at)
-                    values ({member}, {line}, {Urgency.Digest}, {Place}, {begins}, {begins}) on conflict do nothing
-                    """);
-            }
+            // One moment for all: what reads alike is handed over together.
+            await database.Execute($"""
+                insert into inbox (member, event, urgency, place, at, next_at)
+                values ({member}, {line}, {Urgency.Digest}, {Place}, {begins}, {begins}) on conflict do nothing
+                """);
         }
 
         _last = (day, officers.Count > 0 ? officers[^1] : after);

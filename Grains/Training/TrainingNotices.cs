@@ -34,7 +34,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
     /// <summary>Stores a notice for the people that <paramref name="members"/> selects inside the transaction.</summary>
     internal static Changes Store(TrainingNoticeKind kind, string subject, Sql members, DateTimeOffset now)
     {
-        var line = $"{Word.Place}/{now.ToUnixTimeMilliseconds()}";
+        var line = $"{Reasons.Training}/{now.ToUnixTimeMilliseconds()}";
         return new Changes()
             .May($"""
                 insert into inbox (member, event, urgency, place, at, next_at)

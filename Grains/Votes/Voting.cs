@@ -251,7 +251,7 @@ internal sealed class Voting(Room room, Draft draft)
             notices.Tell(member, NoticeKinds.Me, member);
             if (ring)
             {
-                notices.May(new Word(member, Urgency.Soon, draft.At).Line);
+                notices.May(new Word(member, Urgency.Soon, draft.At, Reasons.Scrutiny).Line);
             }
         }
 
