@@ -112,7 +112,8 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
         return Commit(file, await decide(file));
     }
 
-    private async Task<Changes> Tick(CaseFile file) => file.Tick() is { } step ? await store[file.Row.Kind].After(step, file) : new Changes();
+    private async Task<Changes> Tick(CaseFile file) =>
+        file.Tick() is { } step ? await store[file.Row.Kind].After(step, file) : new Changes();
 
     private static Changes Commit(CaseFile file, Changes own) => own.Refusal ?? CaseNews.Commit(file).Then(own);
 

@@ -15,7 +15,7 @@ public sealed record CaseSummary(
     string Id, CaseKind Kind, string Subject, CaseState State, CaseEnding? Ending, string NodeName, string? AboveName, string? Officer, DateTimeOffset FiledAt,
     DateTimeOffset? NextAt, bool IsPaused, bool IsLate, bool IsMine, CasePartyView[] Parts)
 {
-    /// <summary>The holidays of that year are not entered yet, so <see cref="NextAt"/> may move to a later day.</summary>
+    /// <summary>The holidays of that year are not entered yet, so the next date may move to a later day.</summary>
     public bool? IsProvisional { get; init; }
 
     public static CaseSummary Of(CaseFile file)

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Grains.Clock;
 
-/// <summary>Finds gatherings and other work that is due, and starts it. It stores nothing, so the next round repeats one that failed.</summary>
+/// <summary>Finds gatherings and other work that is due, and starts it. It stores nothing: a round repeats what failed.</summary>
 internal sealed class ClockGrain(IGatheringStore store, IEnumerable<IDueSource> others, TimeProvider clock, ILogger<ClockGrain> log)
     : Grain, IClockGrain
 {

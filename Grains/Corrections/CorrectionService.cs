@@ -148,7 +148,8 @@ public sealed class CorrectionService(
             var id = $"k-{Guid.NewGuid():N}";
             return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}").Must($"""
                 insert into correction (id, member, field, was, wanted, reason, filed_at, due_at, state)
-                values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now}, {calendar.LastMoment(now, TermDays)}, 'Open')
+                values ({id}, {member}, {asked.Field}, {was}, {wanted}, {asked.Reason!.Trim()}, {now},
+                    {calendar.LastMoment(now, TermDays)}, 'Open')
                 """);
         });
 

@@ -21,7 +21,8 @@ public sealed class RefusedCorrections(HubDatabase database) : IFeature, IAppeal
     public async Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) =>
         await database.First<long>($"select count(*) from correction where member = {member.Member} and field = {decision.What} and state = 'Open'") > 0 ? Rulebook.AppealUndo
         : new Changes().Tell(member.Member, CorrectionService.Notice, decision.Id).TellDesk(member.Node).Must($"""
-            update correction set state = 'Open', barred = decided_by, due_at = {HubCalendar.Usual.LastMoment(now, CorrectionService.TermDays)},
+            update correction set state = 'Open', barred = decided_by,
+                due_at = {HubCalendar.Usual.LastMoment(now, CorrectionService.TermDays)},
                 answer = null, decided_by = null, decided_at = null, reminded_at = null
             where id = {decision.Id} and state = {CorrectionState.Refused}
             """);

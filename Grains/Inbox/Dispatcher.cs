@@ -143,7 +143,8 @@ public sealed partial class Dispatcher(
     private async Task CheckAndRing(IGrainFactory grains, IEnumerable<DueLine> lines, DateTimeOffset now)
     {
         var rung = new List<Task>();
-        foreach (var people in lines.GroupBy(static line => line.Member).Chunk(CheckedAtOnce).TakeWhile(_ => clock.Now() - now < SetAside / 2))
+        var batches = lines.GroupBy(static line => line.Member).Chunk(CheckedAtOnce);
+        foreach (var people in batches.TakeWhile(_ => clock.Now() - now < SetAside / 2))
         {
             var standing = new List<DueLine>();
             foreach (var alike in people.SelectMany(static person => person).GroupBy(static line => line.Event))

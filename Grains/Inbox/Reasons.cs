@@ -25,13 +25,15 @@ public sealed class Reasons(HubDatabase database, IOrganisationStore organisatio
             or exists (select 1 from dues_month d where d.member = i.member and d.receipt is null and d.due < {today})
             """,
         [DuesDesk.Place] = static today => $"""
-            exists (select 1 from office o join node p on p.id = o.node join node n on substr(n.path, 1, length(p.path)) = p.path
+            exists (select 1 from office o join node p on p.id = o.node join node n on n.path >= p.path and n.path < p.path || '~'
                 join dues_month d on d.node = n.id join dues_account a on a.member = d.member
-                where o.member = i.member and o.ended_at is null and d.receipt is null and d.due < {today} and a.step >= {Billing.FinanceStep})
+                where o.member = i.member and o.ended_at is null and d.receipt is null and d.due < {today}
+                    and a.step >= {Billing.FinanceStep})
             """,
         [MorningDigest.Place] = static _ => HoldsPost,
         ["missed"] = static _ => HoldsPost,
-        ["sign"] = static _ => $"{HoldsPost} and exists (select 1 from study_item s where s.id = substr(i.event, 6) and s.signed_at is null)",
+        ["sign"] = static _ =>
+            $"{HoldsPost} and exists (select 1 from study_item s where s.id = substr(i.event, 6) and s.signed_at is null)",
         ["webhook"] = static _ => $"exists (select 1 from webhook w where w.paused_at is not null)",
         ["q"] = static _ => $"{HoldsPost} or exists (select 1 from consultation q where q.id = i.place and q.member = i.member)",
         ["cs"] = static _ => $"""

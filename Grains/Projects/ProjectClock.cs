@@ -16,7 +16,8 @@ public sealed class ProjectClock(CommandRunner commands, HubDatabase database, P
     {
         Sql last = $"(select max(e.at) from project_entry e where e.project = project.id)";
         Sql asked = $"{last} - case when step is null then {(long)Night.TotalMilliseconds} else 0 end";
-        await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null").Recount(database, workingDays, QuietDays);
+        await new StoredDeadline($"project", $"due_at", last, $"state = 'Running' and step is null")
+            .Recount(database, workingDays, QuietDays);
         await new StoredDeadline($"project", $"due_at", asked, $"state = 'Asked'").Recount(database, workingDays, GraceDays);
     }
 

@@ -62,6 +62,12 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
             return Rulebook.NotFound;
         }
 
+        // It is free by now, whether or not the clock has had its turn.
+        if (row is { State: ProjectState.Asked, Step: null } && row.DueAt <= now)
+        {
+            return Rulebook.ProjectChanged;
+        }
+
         var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
         if (ActivityRules.Text(asked.Text) is not { } text || pictures.Length is 0 or > PicturesMost || !pictures.All(Gatherings.Room.IsClientId)
             || pictures.Length != await database.First<int>($"""

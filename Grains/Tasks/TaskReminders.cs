@@ -38,7 +38,8 @@ public sealed class TaskReminders(CommandRunner commands, HubDatabase database, 
         foreach (var deadline in await database.Query<DateOnly>($"select distinct deadline from task_measure where {overdue}"))
         {
             var next = After(TaskReminder.Overdue, deadline);
-            await database.Execute($"update task_measure set remind_at = {next} where {overdue} and deadline = {deadline} and remind_at < {next}");
+            await database.Execute(
+                $"update task_measure set remind_at = {next} where {overdue} and deadline = {deadline} and remind_at < {next}");
         }
     }
 

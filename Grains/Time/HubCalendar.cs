@@ -13,7 +13,7 @@ public sealed class HubCalendar
 
     public DateOnly DateOf(DateTimeOffset instant) => DateOnly.FromDateTime(instant.ToOffset(Offset).DateTime);
 
-    /// <summary>The last moment that is "within so many days". Days are whole, and that of <paramref name="from"/> does not count.</summary>
+    /// <summary>The last moment that is within so many whole days. The day of <paramref name="from"/> does not count.</summary>
     public DateTimeOffset LastMoment(DateTimeOffset from, int days) =>
         At(DateOf(from).AddDays(days), TimeOnly.MaxValue).WholeMilliseconds();
 

@@ -116,7 +116,7 @@ internal sealed partial class VirtualRules
 
     public Refusal? AskElector(Actor by) =>
         !place.Member ? Rulebook.VirtualNotMember
-        : row.Election is null ? Rulebook.VirtualElection
+        : row.Election is null || now >= row.Election.ClosesAt ? Rulebook.VirtualElection
         : !Rights.IsPartyMember(by.Category) ? Rulebook.RightNotMember
         : place.Elector ? null : Rulebook.VirtualElector;
 

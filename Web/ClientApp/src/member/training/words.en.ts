@@ -215,7 +215,7 @@ export default {
   policy: {
     title: 'Training policy',
     text: 'Members need 32 hours a year, and committee members in post for 183 days need {hours}. Certificates have a {n}-year term.',
-    hours: 'Yearly hours for secretaries and committee members',
+    hours: 'Yearly hours for secretaries and committee members (a running year keeps its target)',
     years: 'Years a new certificate lasts',
     source: 'Source',
     since: 'Applies from',

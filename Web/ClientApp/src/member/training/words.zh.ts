@@ -215,7 +215,7 @@ export default {
   policy: {
     title: '培训规定',
     text: '党员每年 32 学时；当年任职满 183 天的书记和委员 {hours} 学时。证书有效期 {n} 年。',
-    hours: '书记和委员每年学时',
+    hours: '书记和委员每年学时（已开始的年度不变）',
     years: '新发证书的有效期（年）',
     source: '依据',
     since: '生效日期',

@@ -103,7 +103,8 @@ const lengths = computed(() => (type.value === 'themeDay' ? THEME_DAY_LENGTHS : 
 watch(lengths, (next) => {
   if (!next.includes(minutes.value)) minutes.value = DEFAULT_MINUTES
 })
-const lengthText = (n: number) => LENGTHS.includes(n) ? t('common.minutes', { n }) : t('summon.hours', { n: n / 60 })
+const lengthText = (n: number) =>
+  LENGTHS.includes(n) ? t('common.minutes', { n }) : t('summon.hours', { n: n / 60 })
 
 const agenda = shallowRef<AgendaItem[]>([])
 let untouched = agenda.value

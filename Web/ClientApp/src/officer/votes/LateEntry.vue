@@ -117,7 +117,14 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
       </label>
       <label class="field">
         <span>{{ t('votes.late.minutes') }}</span>
-        <input v-model.number="form.minutes" class="input" type="number" min="5" :max="kind?.type === 'themeDay' ? 1440 : 240" required />
+        <input
+          v-model.number="form.minutes"
+          class="input"
+          type="number"
+          min="5"
+          :max="kind?.type === 'themeDay' ? 1440 : 240"
+          required
+        />
       </label>
       <label class="field">
         <span>{{ t('votes.late.agenda') }}</span>

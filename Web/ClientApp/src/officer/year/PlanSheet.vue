@@ -74,7 +74,14 @@ async function send() {
           </label>
           <label class="field">
             <span>{{ t('year.plan.minutes') }}</span>
-            <input v-model.number="form.minutes" class="input" type="number" min="5" :max="data.type === 'themeDay' ? 1440 : 240" required />
+            <input
+              v-model.number="form.minutes"
+              class="input"
+              type="number"
+              min="5"
+              :max="data.type === 'themeDay' ? 1440 : 240"
+              required
+            />
           </label>
           <label class="field">
             <span>{{ t('year.plan.topic') }}</span>
