@@ -1,7 +1,10 @@
 using Grains.Activities;
+using Grains.Inbox;
 using Grains.Media;
 using Grains.Projects;
 using Grains.Rules;
+using Grains.Tests.Inbox;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Activities;
 
@@ -33,6 +36,19 @@ public abstract partial class ActivitySuite
     }
 
     [Fact]
+    public async Task A_holiday_entered_later_moves_a_project_and_its_end_waits_for_no_tick()
+    {
+        var (id, monday) = (await OfferAsync(), Today);
+        Assert.Null(await ClaimAsync(_a, id));
+        await ActivatorUtilities.CreateInstance<ProjectClock>(hub.Services, KnownCalendar.With(monday.AddDays(1))).RecountDeadlines();
+        Assert.Equal(ProjectState.Running, await StateOnAsync(id, monday.AddDays(15), hour: 23));
+        Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(16)));
+
+        GoTo(monday.AddDays(23), 1);
+        Assert.Equal(Rulebook.ProjectChanged, await ReportAsync(id));
+    }
+
+    [Fact]
     public async Task After_10_days_without_progress_the_unit_is_asked_and_after_5_more_the_project_is_free()
     {
         var (id, monday) = (await OfferAsync(), Today);
@@ -42,7 +58,9 @@ public abstract partial class ActivitySuite
         Assert.Equal(["report"], await WaitingAsync<ProjectQueries>(_a));
 
         Assert.Equal(Rulebook.ProjectReport, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
+        Assert.Equal(1, await hub.StandingAsync(_a.Member, Reasons.Activity));
         Assert.Null(await ReportAsync(id));
+        Assert.Equal(0, await hub.StandingAsync(_a.Member, Reasons.Activity));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(30)));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(36), hour: 23));
         Assert.Equal(ProjectState.Free, await StateOnAsync(id, monday.AddDays(37)));

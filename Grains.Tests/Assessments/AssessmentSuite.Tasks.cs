@@ -1,8 +1,10 @@
 using Grains.Desks;
+using Grains.Inbox;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tables;
 using Grains.Tasks;
+using Grains.Tests.Inbox;
 using Storage;
 
 namespace Grains.Tests.Assessments;
@@ -49,6 +51,7 @@ public abstract partial class AssessmentSuite
         Assert.True(Assert.Single(await DeskAsync(_above, MatterKind.Task)).Theirs);
         Assert.Equal("Overdue Soon|Overdue|", await RemindedAsync(deadline.AddDays(14)));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(15)));
+        Assert.Equal(2, await hub.StandingAsync(_secretary.Member, Reasons.Measure));
         Assert.Single(await DeskAsync(_top, MatterKind.Task));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(60)));
         Assert.Empty(await DeskAsync(_top, MatterKind.Task));

@@ -10,13 +10,14 @@ public sealed class CalendarTests
     [Theory]
     [InlineData("Calendar")]
     [InlineData("Transfer")]
-    public void Days_count_under_the_new_key_and_the_former_and_replace_the_official_ones_of_their_year_only(string section)
+    public void Days_count_under_the_new_key_and_the_former_and_add_to_those_that_the_hub_knows(string section)
     {
         var next = Read(($"{section}:Holidays:0", "2027-01-01"), ($"{section}:WorkedWeekends:0", "2027-01-02"));
-        var same = Read(($"{section}:Holidays:0", "2026-10-02"));
+        var same = Read(($"{section}:Holidays:0", "2026-10-08"));
 
         Assert.Equal([false, true, false], new DateOnly[] { new(2027, 1, 1), new(2027, 1, 2), new(2026, 10, 1) }.Select(next.IsWorking));
-        Assert.Equal([true, false], new DateOnly[] { new(2026, 10, 1), new(2026, 10, 2) }.Select(same.IsWorking));
+        Assert.Equal([false, false, true], new DateOnly[] { new(2026, 10, 1), new(2026, 10, 8), new(2026, 10, 10) }.Select(same.IsWorking));
+        Assert.False(next.IsWorking(new DateOnly(2027, 10, 1)));
     }
 
     [Fact]
@@ -35,6 +36,7 @@ public sealed class CalendarTests
     {
         var december = new DateTimeOffset(2026, 12, 1, 0, 0, 0, TimeSpan.FromHours(8));
         Assert.Empty(await new CalendarWatch(Read()).Troubles(december.AddSeconds(-1), default));
+        Assert.True(Assert.Single(await new CalendarWatch(Read()).Troubles(december, default)).Rings);
         Assert.Contains("2027", Assert.Single(await new CalendarWatch(Read()).Troubles(december, default)).Zh, StringComparison.Ordinal);
         Assert.Empty(await new CalendarWatch(Read(("Calendar:Holidays:0", "2027-01-01"))).Troubles(december.AddMonths(6), default));
     }

@@ -52,7 +52,8 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
         var store = new CaseStore(hub.Database, [new PlainKind(), .. Get<IEnumerable<ICaseKind>>().Where(static it => it.Kind != CaseKind.Service)], days);
         _cases = ActivatorUtilities.CreateInstance<CaseService>(hub.Services, store);
         _desk = ActivatorUtilities.CreateInstance<CaseDesk>(hub.Services, store);
-        _clock = ActivatorUtilities.CreateInstance<CaseClock>(hub.Services, store);
+        var recount = ActivatorUtilities.CreateInstance<CaseRecount>(hub.Services, store, days);
+        _clock = ActivatorUtilities.CreateInstance<CaseClock>(hub.Services, store, recount);
     }
 
     private T Get<T>() where T : notnull => hub.Services.GetRequiredService<T>();

@@ -2,7 +2,9 @@ using Grains.Dues;
 using Grains.Funds;
 using Grains.Inbox;
 using Grains.Rules;
+using Grains.Tests.Inbox;
 using Grains.Time;
+using Microsoft.Extensions.DependencyInjection;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;
@@ -33,6 +35,29 @@ public abstract partial class DuesSuite
         await _scene.CashAsync(member, 50_00, June.AddMonths(1));
         Assert.Empty((await _scene.WorklistAsync(Branch.Secretary)).Requests);
         Assert.Equal(Category.Full, (await _scene.ActorAsync(member.Member)).Category);
+    }
+
+    [Fact]
+    public async Task A_member_who_pays_on_2_October_is_not_rung_on_the_8th()
+    {
+        var (paying, owing) = (await _scene.MemberAsync(), await _scene.MemberAsync());
+        string[] both = [paying.Member, owing.Member];
+        await _scene.OnAsync("2026-06-30");
+        await hub.Database.Execute($"delete from inbox where member in {both}");
+        await _scene.OnAsync("2026-10-01");
+        _scene.SetClock("2026-10-02");
+        await _scene.CashAsync(paying, 200_00, June.AddMonths(3));
+        _scene.SetClock("2026-10-08 08:31");
+        Assert.Equal(1, await hub.StandingAsync(Branch.Finance.Member, DuesDesk.Place));
+
+        await hub.Database.Execute(
+            $"insert into contact (channel, address, member) select {Way.Mail}, id, id from member where id in {both}");
+        var phones = new NotedPhones();
+        await ActivatorUtilities.CreateInstance<Dispatcher>(hub.Services, new List<IChannel> { phones }).Round(hub.Grains);
+        Assert.Equal([owing.Member], phones.Rung);
+
+        await _scene.CashAsync(owing, 200_00, June.AddMonths(3));
+        Assert.Equal(0, await hub.StandingAsync(Branch.Finance.Member, DuesDesk.Place));
     }
 
     [Fact]
@@ -155,10 +180,11 @@ public abstract partial class DuesSuite
         Assert.Single((await _scene.WorklistAsync(both)).Cash);
         await _scene.EnterAsync(Branch, new(NewId(), FundKind.Deposit));
 
+        _scene.SetClock("2026-07-10 23:00");
         var objection = await AskAsync(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt));
         Assert.True(await _scene.WorklistAsync(both) is { Cash: [], Requests: [] });
         Done(await DecideAsync(Branch.Secretary, objection));
-        _scene.SetClock("2026-07-10 01:00");
+        _scene.SetClock("2026-07-11 00:00");
         Assert.Equal(Rulebook.DuesDispute, await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt)));
     }
 

@@ -60,7 +60,9 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal(ToSign, await year.State(DutyIds.ThemeDay, "2026-03"));
 
         await told.TellAsync(charter.OpensAt.AddMinutes(40), new Close(year.Secretary));
-        year.Go("2026-04-08 00:31");
+        year.Go("2026-04-08 23:00");
+        Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
+        year.Go("2026-04-09 00:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: true });
         year.Go("2026-04-03 09:00");
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-03") is { State: ToSign, Late: false });
@@ -192,8 +194,8 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.True((await year.Line(year.Above, MatterKind.DutyMissed))?.Theirs);
 
         year.Go("2026-05-06 15:00");
-        Assert.Equal(Rulebook.LateTime, (await Enter("2026-04-29 14:00")).Refusal);
-        var id = (await Enter("2026-04-29 16:00")).Result;
+        Assert.Equal(Rulebook.LateTime, (await Enter("2026-04-28 23:00")).Refusal);
+        var id = (await Enter("2026-04-29 10:00")).Result;
         Assert.Null(await year.Sign(id));
         Assert.Equal((Done, 0, 0), (await year.State(DutyIds.ThemeDay, "2026-04"), await Notices(year.Secretary), await Notices(year.Above)));
         Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));

@@ -32,6 +32,7 @@ public abstract partial class ElectionSuite
         Assert.Equal(Rulebook.ElectionStage, await PostElections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
         Assert.Equal(Rulebook.ElectionWinner, await PostElections.Accept(_members[0], _id, new WinnersAnswer(Request, true)));
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
+        await PassAsync<PostClock>(HubCalendar.Usual.LastMoment(Now, 14).AddMinutes(-1) - Now);
         Assert.Null(await PostElections.Accept(_members[2], _id, new WinnersAnswer(Request, true)));
 
         var holder = await _people.ActorAsync(_members[2].Member);

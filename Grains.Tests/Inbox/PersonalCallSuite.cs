@@ -213,9 +213,9 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         await room.Tick();
 
         Assert.Equal(called, (await LinesAsync(charter.Id)).Count);
-        // An officer may still call everybody.
-        Assert.Null((await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal);
-        Assert.Equal(2, (await LinesAsync(charter.Id)).Select(static it => it.Member).Distinct().Count());
+        // An officer may still call everybody, unless it was not held.
+        Assert.Equal(called == 0 ? Rulebook.NotOpen : null, (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal);
+        Assert.Equal(called, (await LinesAsync(charter.Id)).Select(static it => it.Member).Distinct().Count());
     }
 
     [Fact]

@@ -10,11 +10,21 @@ using Grains.Study;
 using Grains.Tests.Relations;
 using Grains.Tests.Storage;
 using Grains.Time;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Reports;
 
 public abstract partial class RecordsSuite
 {
+    [Fact]
+    public async Task A_holiday_entered_later_moves_a_deadline_on_the_desk()
+    {
+        await EnterAsync("分拣提速");
+        var days = KnownCalendar.With(HubCalendar.Usual.DateOf(Get<WorkingDays>().EndOf(Now, 1)).AddDays(-1));
+        await ActivatorUtilities.CreateInstance<DeskDeadlines>(hub.Services, days).RecountDeadlines();
+        Assert.Equal(Get<WorkingDays>().EndOf(Now, 6), Assert.Single(await LinesAsync(_secretary, MatterKind.Result)).Due);
+    }
+
     [Fact]
     public async Task A_result_waits_five_working_days_for_the_secretary_and_earns_no_points()
     {

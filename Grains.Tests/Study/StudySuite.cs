@@ -437,6 +437,24 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_edit_recalls_the_scheduled_release()
+    {
+        var (writer, reader) = (_scene.Writer(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
+        var text = StudyScene.Text("错稿") with { PlanAt = hub.Clock.GetUtcNow().AddMinutes(10).ToUnixTimeMilliseconds() };
+        var id = await _scene.PublishAsync(_scene.Branch, text);
+        Assert.Empty(await _scene.TitlesAsync(reader));
+        Assert.Null((await Study.Save(writer, id, text with { Revision = 1, Title = "定稿" })).Refusal);
+
+        hub.Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.Empty(await _scene.TitlesAsync(reader));
+        Assert.Null(await Readers.Item(reader, id));
+
+        Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Equal(["定稿"], await _scene.TitlesAsync(reader));
+    }
+
+    [Fact]
     public async Task An_edit_before_a_scheduled_item_appears_is_not_a_correction()
     {
         var (writer, editor) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));

@@ -174,6 +174,17 @@ public abstract partial class TrainingSuite
     }
 
     [Fact]
+    public async Task The_exam_is_open_to_the_end_of_the_seventh_day_after_the_class()
+    {
+        var people = await MembersAsync(2);
+        var id = await OpenAsync(Plan(halfDays: 1), people);
+        Advance(TimeSpan.FromDays(7, hours: 14));
+        Assert.Null(await Get<Exams>().Start(people[0], id, Request));
+        Advance(TimeSpan.FromHours(1));
+        Assert.Equal(Rulebook.TrainingExamTime, await Get<Exams>().Start(people[1], id, Request));
+    }
+
+    [Fact]
     public async Task A_certificate_needs_80_percent_of_the_half_days_and_60_in_the_exam()
     {
         var people = await MembersAsync(3);
@@ -225,9 +236,11 @@ public abstract partial class TrainingSuite
         Assert.Equal(Rulebook.PolicyOnly, await policies.Set(Organiser, change));
         Assert.Null(await policies.Set(root, change));
         // Not in force today. It also restores the defaults for the other tests.
-        Assert.Null(await policies.Set(root, new SetTrainingPolicy(NewId, 1, 56, 3, "恢复", "党委会", today.AddDays(1))));
+        Assert.Null(await policies.Set(root, new SetTrainingPolicy(NewId, 1, 56, 3, "恢复", "党委会", today.AddYears(1))));
 
-        Assert.Equal((60, today.AddYears(5)), ((await HoursAsync(Secretary)).Target, Calendar.DateOf((await CertifyAsync()).ExpiresAt)));
+        Assert.Equal((56, today.AddYears(5)), ((await HoursAsync(Secretary)).Target, Calendar.DateOf((await CertifyAsync()).ExpiresAt)));
+        Advance(TimeSpan.FromDays(365));
+        Assert.Equal(60, (await HoursAsync(Secretary)).Target);
     }
 
     [Fact]

@@ -44,13 +44,39 @@ public abstract class TransferClockSuite(GrainsOverStorage hub)
         var town = await Town.BuildAsync(hub);
         var member = await town.MemberAsync();
         var id = await town.BringAsync(member, state);
-        hub.Clock.Advance(TimeSpan.FromDays(TransferLimits.ExpiryDays) + TimeSpan.FromMinutes(1));
+        hub.Clock.Advance(TimeSpan.FromDays(TransferLimits.ExpiryDays + 1));
         await town.TickAsync(id);
         Assert.Equal(TransferState.Expired, (await town.CaseAsync(id)).State);
         Assert.Equal([town.From.Id], await town.HomesAsync(member));
         Assert.Equal("transfer.closed", (await town.AdvanceAsync(id, town.ToOfficer, state))?.Rule);
         await town.BringAsync(member, TransferState.TargetBranchAccepted);
         Assert.Equal([town.To.Id], await town.HomesAsync(member));
+    }
+
+    [Fact]
+    public async Task A_case_runs_to_the_end_of_its_ninetieth_day_and_not_until_the_next_tick()
+    {
+        var town = await Town.BuildAsync(hub);
+        var id = await town.BringAsync(await town.MemberAsync(), TransferState.TargetCommitteeReceived);
+        var it = await town.CaseAsync(id);
+        var midnight = HubCalendar.Usual.At(HubCalendar.Usual.DateOf(it.IssuedAt!.Value).AddDays(91), TimeOnly.MinValue);
+        Assert.Equal(midnight.AddMilliseconds(-1), it.ExpiresAt);
+
+        hub.Clock.Advance(midnight - hub.Clock.Now());
+        Assert.Equal("transfer.closed", (await town.AdvanceAsync(id, town.ToOfficer, it.State))?.Rule);
+    }
+
+    [Fact]
+    public async Task A_holiday_entered_later_moves_the_deadline_of_a_step()
+    {
+        var town = await Town.BuildAsync(hub);
+        var id = await town.BringAsync(await town.MemberAsync(), TransferState.Submitted);
+        var deadline = (await town.CaseAsync(id)).Deadline!.Value;
+        var days = KnownCalendar.With(HubCalendar.Usual.DateOf(deadline).AddDays(-1));
+
+        await ActivatorUtilities.CreateInstance<TransferService>(hub.Services, days).RecountDeadlines();
+
+        Assert.Equal(days.Later(deadline, Limit.WorkingDays(1)), (await town.CaseAsync(id)).Deadline);
     }
 
     [Fact]

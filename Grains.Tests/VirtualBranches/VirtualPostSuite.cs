@@ -37,6 +37,15 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task No_ballot_is_taken_after_the_closing_time_even_before_the_next_tick()
+    {
+        string[] people = [await _world.MemberAsync(), await _world.MemberAsync(), await _world.MemberAsync()];
+        var (id, _) = await ElectingAsync(people);
+        hub.Clock.Advance(TimeSpan.FromDays(7));
+        Assert.Equal(Rulebook.VirtualElection, (await VoteAsync(id, people[1], people[2])).Refusal);
+    }
+
+    [Fact]
     public async Task Activists_and_seat_holders_open_and_join_life_groups_without_votes_or_points()
     {
         var (head, activist, member) = (await _world.MemberAsync(Category.SeatHolder), await _world.MemberAsync(Category.Activist), await _world.MemberAsync());

@@ -7,6 +7,7 @@ using Grains.Plans;
 using Grains.Retention;
 using Grains.Rules;
 using Grains.Search;
+using Grains.Time;
 using Grains.Votes;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
@@ -83,7 +84,7 @@ public sealed partial class MeetingRecordTests
         var (first, second) = (await Say(id, Member, "一"), await Say(id, Member, "二"));
         await hub.SubmitAsync(id, new Close(secretary), new Hide(deputy, first, "离题"), new Hide(deputy, second, "离题"));
         var (own, above) = await Desks();
-        hub.Clock.Advance(TimeSpan.FromDays(30) - TimeSpan.FromMinutes(1));
+        hub.Clock.Advance(HubCalendar.Usual.LastMoment(Now, 30).AddMinutes(-1) - Now);
         var appealed = (await hub.SubmitAsync(id, new Appeal(await As(Member), first, "请再看看")))[0].At;
         hub.Clock.Advance(TimeSpan.FromMinutes(2));
         Assert.Equal(Rulebook.AppealLate, await Try(id, new Appeal(await As(Member), second, "请再看看")));
