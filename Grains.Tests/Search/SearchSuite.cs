@@ -193,6 +193,17 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task One_Latin_letter_or_digit_is_a_word_like_any_other()
+    {
+        await SayAsync("在B座3楼开会");
+        await SayAsync("在C座开会");
+        foreach (var words in new[] { "开会 b", "B", "3 B" })
+        {
+            Assert.Equal(["在B座3楼开会"], await FindAsync(_member, words));
+        }
+    }
+
+    [Fact]
     public async Task A_question_that_finds_mostly_what_others_said_ends_soon_and_goes_on_where_it_was()
     {
         var mine = await _scene.PublishAsync(_scene.Branch, "轮值");

@@ -9,6 +9,8 @@ public sealed class SearchWordsTests
     [InlineData("黨費", "党费")]
     [InlineData("abc 123", "表ＡＢＣ１２３号")]
     [InlineData("１００％", "到会率100%")]
+    [InlineData("%", "到会率100%")]
+    [InlineData("😀", "好😀")]
     [InlineData("xls", "排班表.XLSX")]
     [InlineData("党费　缴纳", "缴纳时间不变，党费标准见附件")]
     [InlineData("a_b", "文件a_b.txt")]
@@ -37,10 +39,9 @@ public sealed class SearchWordsTests
     [InlineData("")]
     [InlineData("党")]
     [InlineData("党费 交")]
-    [InlineData("%")]
-    [InlineData("😀")]
+    [InlineData("𠮷")]
     [InlineData("\u200B\u202E党")]
-    public void A_word_of_one_character_is_none(string words) => Assert.Null(SearchWords.Of(words));
+    public void A_word_of_one_Han_character_is_none(string words) => Assert.Null(SearchWords.Of(words));
 
     [Fact]
     public void The_part_with_the_first_word_is_shown_and_every_second_piece_is_a_word()

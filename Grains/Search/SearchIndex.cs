@@ -84,7 +84,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
             return database.Query<Candidate>($"select id, place, seq from search_find({keys}, {places}, {before}, {count})", cancellation);
         }
 
-        var wanted = $"({string.Join(" OR ", places.Select(Token))}) AND {string.Join(" AND ", keys.Select(Token))}";
+        var wanted = string.Join(" AND ", keys.Select(Token).Prepend($"({string.Join(" OR ", places.Select(Token))})"));
         return database.Query<Candidate>($"""
             select t.id, t.place, t.seq from search_keys join search_text t on t.id = search_keys.rowid
             where search_keys match {wanted} and search_keys.rowid < {before} order by search_keys.rowid desc limit {count}

@@ -15,14 +15,14 @@ public sealed class SearchWords
 
     private SearchWords(string[] words) => (_words, Keys) = (words, [.. KeysOf(string.Join(' ', words))]);
 
-    /// <summary>What the index is asked for. A text that has them all need not have the words.</summary>
+    /// <summary>What the index is asked for. A text that has them all need not have the words. A lone letter has none.</summary>
     public int[] Keys { get; }
 
-    /// <summary>Null: one of the words has a single character, or there are none.</summary>
+    /// <summary>Null: one of the words is a single Han character, or there are none.</summary>
     public static SearchWords? Of(string typed)
     {
         string[] words = [.. PlainText.Clean(Folded.Whole(typed).Text).Split(' ', StringSplitOptions.RemoveEmptyEntries).Distinct()];
-        return words.Length > 0 && words.All(static word => PlainText.CodePoints(word) > 1) ? new SearchWords(words) : null;
+        return words.Length > 0 && !words.Any(IsOneHan) ? new SearchWords(words) : null;
     }
 
     /// <summary>The pairs of neighbouring characters of a folded text, each once.</summary>
@@ -79,6 +79,9 @@ public sealed class SearchWords
 
         return end < text.Length ? [.. pieces, .. pieces.Count % 2 == 1 ? [""] : Array.Empty<string>(), "…"] : [.. pieces];
     }
+
+    private static bool IsOneHan(string word) => PlainText.CodePoints(word) == 1 && word.EnumerateRunes().First().Value
+        is 0x3007 or (>= 0x3400 and <= 0x9FFF) or (>= 0xF900 and <= 0xFAFF) or (>= 0x20000 and <= 0x3FFFF);
 
     /// <summary>The place, or the one before it where a character would be cut in two.</summary>
     private static int Whole(string text, int at) => at > 0 && at < text.Length && char.IsLowSurrogate(text[at]) ? at - 1 : at;

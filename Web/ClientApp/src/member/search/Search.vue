@@ -32,7 +32,7 @@ const refusal = ref<Refusal>()
 const busy = ref(false)
 const field = ref<HTMLInputElement>()
 const asked = computed(() => words.value.trim())
-const short = computed(() => asked.value.split(/\s+/).some((it) => [...it].length === 1))
+const short = computed(() => asked.value.split(/\s+/).some((it) => /^\p{Script=Han}$/u.test(it)))
 let turn = 0
 /** What is being looked for. Asked again, it is not begun again: its answer is on the way. */
 let under: string | undefined
