@@ -31,7 +31,8 @@ public abstract partial class RecordsSuite
         ];
         foreach (var (form, refusal) in tried)
         {
-            Assert.Equal((form, refusal), (form, (await Get<FormService>().Issue(_people.Above, _people.Root.Id, form)).Refusal));
+            Assert.Equal(
+                (form, refusal?.Rule), (form, (await Get<FormService>().Issue(_people.Above, _people.Root.Id, form)).Refusal?.Rule));
         }
 
         Assert.Equal(Rulebook.FormIssuer, (await Get<FormService>().Issue(_secretary, _people.Branch.Id, Monthly)).Refusal);
@@ -109,6 +110,30 @@ public abstract partial class RecordsSuite
         Assert.Equal(($"/org/forms/{asking}/{_people.Branch.Id}", 1), (late.To, late.Late));
         Assert.Null(await Get<FormService>().Withdraw(_people.Above, asking, new WithdrawForm(People.Request())));
         Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
+    }
+
+    [Fact]
+    public void Only_a_question_for_a_figure_that_the_hub_has_is_refused_and_the_refusal_names_it()
+    {
+        (string Question, string Figure)[] known =
+        [
+            ("支部有多少人", "党员人数"), ("你们支部现有党员几名？", "党员人数"), ("How many members does your branch have?", "党员人数"),
+            ("预备党员有多少", "预备党员占比"), ("入党积极分子人数", "积极分子与党员之比"), ("本月到会率是多少？", "到会率"),
+            ("上次党员大会实到几人", "到会率"), ("主题党日有多少人参加", "到会率"), ("本季度开了几次支委会", "支委会召开率"),
+            ("今年上了几次党课", "任务完成率"), ("党费是否已交齐", "党费结清率"), ("走访了多少家企业", "企业走访"), ("非在册党员有几人", "非在册占比"),
+        ];
+        string[] open =
+        [
+            "主题党日需要多少经费", "下次党课想安排几个小时", "支部有多少人想学英语", "党费返还款还缺多少", "走访了几户困难群众", "活动室能坐多少人",
+            "提高到会率需要多少经费", "视频会议设备有几套", "支部有多少台笔记本电脑", "How much money does the theme day need?",
+        ];
+        foreach (var kind in new[] { QuestionKind.Text, QuestionKind.Number })
+        {
+            Assert.All(known, it => Assert.Contains(it.Figure, Ask(it.Question, kind)?.Zh, StringComparison.Ordinal));
+            Assert.All(open, it => Assert.Null(Ask(it, kind)));
+        }
+
+        Refusal? Ask(string text, QuestionKind kind) => QuestionRules.Ask(text, kind, Get<Grains.Statistics.Catalogue>().All);
     }
 
     [Fact]
