@@ -78,6 +78,23 @@ public abstract partial class BookingSuite
         Assert.Equal(Rulebook.DutyOver, await SlotAsync(_neighbour, days[0], 1));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(70)]
+    public async Task A_new_agency_does_not_catch_up_on_days_that_were_entered_by_hand_before_it_came(int ahead)
+    {
+        await AgenciesAsync(2);
+        foreach (var (agency, day) in new[] { (0, 0), (1, 2), (0, 4), (1, 7) })
+        {
+            Assert.Null(
+                await Get<DutyDays>().Add(Contact(agency), new(NewId, _agencies[agency], _monday.AddDays(ahead + day), Afternoon)));
+        }
+
+        GoTo(14, 9);
+        await RotaAsync(1);
+        Assert.Equal([2, 0, 1, 2, 0, 1], (await DaysAsync())[..6].Select(it => _agencies.IndexOf(it.Agency)));
+    }
+
     [Fact]
     public async Task A_changed_rota_keeps_the_days_that_somebody_has_booked()
     {

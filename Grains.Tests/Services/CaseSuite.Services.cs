@@ -196,6 +196,17 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
+    public async Task A_withdrawn_request_proposes_no_meeting()
+    {
+        var service = await OfferAsync(await ListAsync("公安"), "居住证");
+        var people = await PeopleAsync([.. Enumerable.Range(0, 5).Select(nth => ($"住户{nth}", _branch, (Role?)null))]);
+        var filed = await Task.WhenAll(people.Select(async it => IdOf(await Get<ServiceRequests>().File(it, Asking(service)))));
+        Assert.Single(await Get<Pools>().Of(_above));
+        await TakeAsync(people[0], filed[0], CaseStep.Withdraw);
+        Assert.Empty(await Get<Pools>().Of(_above));
+    }
+
+    [Fact]
     public async Task Five_different_people_within_30_calendar_days_are_pooled_without_names()
     {
         var (service, pools) = (await OfferAsync(await ListAsync("公安"), "居住证"), Get<Pools>());

@@ -38,7 +38,8 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
         return midnight.AddMinutes(hours.Ends) <= now ? Rulebook.RotaHours
             : await database.First<long>(overlapping) > 0 ? Rulebook.RotaTwice
             : new Changes().Must($"update agency set name = name where id = {asked.Agency}").Then(Insert(id, asked.Agency!, midnight, hours, byRota: false))
-                .Must($"update duty_day set version = version where id = {id} and ({overlapping}) = 1").Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyRow.Notice, id);
+                .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
+                .Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyRow.Notice, id);
     });
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest asked) => commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now =>

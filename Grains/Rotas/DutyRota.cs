@@ -77,8 +77,10 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
     /// <param name="dropped">Days that the same commit deletes.</param>
     private async Task<Changes> Deal(string node, RotaPlan plan, DateOnly today, string[] dropped)
     {
-        var past = (await database.Query<(string Id, string Agency, DateTimeOffset At, bool ByRota, long? CancelledAt)>($"""
-            select d.id, d.agency, d.starts_at, d.by_rota, d.cancelled_at from duty_day d join agency a on a.id = d.agency
+        var past = (await database.Query<(string Id, string Agency, DateTimeOffset At, bool ByRota, long? CancelledAt, long? Entered)>($"""
+            select d.id, d.agency, d.starts_at, d.by_rota, d.cancelled_at,
+                case when d.by_rota = 0 then coalesce(d.entered_at, d.starts_at) end
+            from duty_day d join agency a on a.id = d.agency
             where a.node = {node} and d.starts_at > {Midnight(today.AddMonths(-2 * Rota.Months))}
             """)).Where(it => !dropped.Contains(it.Id)).ToArray();
         DateOnly[] open =
@@ -92,8 +94,10 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
         }
 
         // Had a newcomer joined today, it would have to catch up on the weeks that are dealt already.
-        RotaMember[] members = [.. known.Select(it => new RotaMember(it.Id, it.Since < Midnight(first) ? it.Since.Value : Midnight(first)))];
-        List<RotaTurn> turns = [.. past.Where(static it => it.CancelledAt is null).Select(static it => new RotaTurn(it.Agency, it.At))];
+        RotaMember[] members =
+            [.. known.Select(it => new RotaMember(it.Id, it.Since < Midnight(first) ? it.Since.Value : Midnight(first), it.Listed))];
+        List<RotaTurn> turns =
+            [.. past.Where(static it => it.CancelledAt is null).Select(static it => new RotaTurn(it.Agency, it.At, it.Entered?.Moment()))];
         Sql again = $"on conflict (agency) do update set since = excluded.since";
         var changes = new Changes().TellOpenPages(DutyRow.Notice, node).Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
         foreach (var day in open)
@@ -106,8 +110,10 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
         return changes;
     }
 
-    private Task<IReadOnlyList<(string Id, DateTimeOffset? Since)>> Members(string node) => database.Query<(string, DateTimeOffset?)>($"""
-        select a.id, r.since from agency a left join rota_agency r on r.agency = a.id where a.node = {node} and a.kind = 'Agency' and a.removed_at is null order by a.position, a.id
+    private Task<IReadOnlyList<(string Id, DateTimeOffset? Since, DateTimeOffset Listed)>> Members(string node) =>
+        database.Query<(string, DateTimeOffset?, DateTimeOffset)>($"""
+        select a.id, r.since, a.created_at from agency a left join rota_agency r on r.agency = a.id
+        where a.node = {node} and a.kind = 'Agency' and a.removed_at is null order by a.position, a.id
         """);
 
     private DateTimeOffset Midnight(DateOnly day) => days.Calendar.At(day, TimeOnly.MinValue);

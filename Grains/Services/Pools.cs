@@ -37,10 +37,11 @@ public sealed class Pools(CommandRunner commands, HubDatabase database, HubCalen
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => AgencyDirectory.KeptBy(officer) is [] ? []
         : (await Of(officer, cancellation)).Select(static it => new Matter(MatterKind.Pool, it.Service, it.AgencyName, null, null) { Quiet = true });
 
-    /// <summary>How many different people have lately asked for the service <c>s</c>, after a moment.</summary>
+    /// <summary>How many different people have lately asked for the service <c>s</c>, after a moment, and not withdrawn.</summary>
     internal Sql People(Sql after) => $"""
         (select count(*) from (
             select distinct coalesce(r.visitor, c.filer) from service_request r join case_file c on c.id = r.file
-            where r.service = s.id and r.filed_at >= {calendar.At(calendar.DateOf(clock.Now()).AddDays(1 - Days), TimeOnly.MinValue)} and r.filed_at > {after} limit {Most}) people)
+            where r.service = s.id and r.filed_at >= {calendar.At(calendar.DateOf(clock.Now()).AddDays(1 - Days), TimeOnly.MinValue)}
+                and r.filed_at > {after} and coalesce(c.ending, '') <> 'Withdrawn' limit {Most}) people)
         """;
 }
