@@ -95,6 +95,16 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_imported_probationer_with_a_joining_date_is_converted()
+    {
+        var person = await _people.PersonAsync(Category.Probationary);
+        Assert.Equal(
+            Rulebook.DevelopmentProbation, await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 6, 30), _people.Above));
+        Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 7, 5), _people.Above));
+        Assert.Equal(new DateOnly(2002, 7, 1), (await Development.File(person.Member, Category.Full)).FullSince);
+    }
+
+    [Fact]
     public async Task A_file_that_another_change_overtook_counts_its_time_anew()
     {
         var person = await _people.PersonAsync(Category.Applicant, Relation.Unknown);

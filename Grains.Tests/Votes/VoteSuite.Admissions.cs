@@ -226,6 +226,19 @@ public abstract partial class VoteSuite
     }
 
     [Fact]
+    public async Task An_imported_probationer_is_put_to_the_vote_a_year_after_the_joining_date()
+    {
+        var meeting = await VotingMeeting.Found(hub, 3, _committee);
+        var (due, early) = ((await Person(meeting, Category.Probationary)).Member, (await Person(meeting, Category.Probationary)).Member);
+        await hub.Database.Execute($"update member set joined_on = {Today.AddMonths(-11)} where id = {early}");
+        Assert.Equal(new DateOnly(2002, 7, 1), (await Get<DevelopmentService>().Board(meeting.Node.Path, default))[0].Due);
+        await meeting.Summon();
+        await meeting.OnSite(..);
+        Assert.Equal(Rulebook.DevelopmentProbation, await meeting.Open(VoteMethod.Paper, BranchVotes.Conversion, early));
+        Assert.True((await meeting.OnPaper(BranchVotes.Conversion, due, 3, 0)).Result!.Passed);
+    }
+
+    [Fact]
     public async Task History_from_paper_ends_before_the_hub_knew_the_person_and_shortens_no_probation()
     {
         var branch = await VotingMeeting.Found(hub, 3, _committee);

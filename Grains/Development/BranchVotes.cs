@@ -62,6 +62,7 @@ public sealed class BranchVotes(
         var ready = await database.Query<string>($"""
             select m.id {People(meeting)} and (
                 exists (select 1 from admission_review r where r.member = m.id)
+                or (m.category = 'Probationary' and m.joined_on <= {meeting.Day.AddYears(-1)})
                 or exists (select 1 from development d where d.member = m.id and d.stage = 'Probationary' and d.due <= {meeting.Day}))
             """);
         var offers = new List<VoteOffer>();

@@ -141,7 +141,9 @@ public sealed class DevelopmentService(
     {
         var (member, standing) = (person.Member, (await organisation.Standing(person.Member, default))!);
         var policy = await policies.On(step.Day);
-        var (refusal, next) = DevelopmentRules.Decide(await File(member, standing.Category), step, calendar.DateOf(now), policy.AgeFromMeeting);
+        // A roster may give only the month, so the exact day can still be recorded.
+        var file = await (step.Step == DevelopmentStep.Recorded ? Recorded(member, standing.Category) : File(member, standing.Category));
+        var (refusal, next) = DevelopmentRules.Decide(file, step, calendar.DateOf(now), policy.AgeFromMeeting);
         if (refusal is not null)
         {
             return refusal;
@@ -179,8 +181,17 @@ public sealed class DevelopmentService(
             ?? Admissions.Store(file, step, person.Node, gathering: "", Resolutions.FromPaper(step, step.Paper!, person.Name), AdmissionState.Approved, now);
     }
 
-    /// <summary>The file of a member who is in this category now.</summary>
-    public async Task<DevelopmentFile> File(string member, Category category, CancellationToken cancellation = default) =>
+    /// <summary>The file of a member who is in this category now. A probation that nobody has dated runs from the joining date.</summary>
+    public async Task<DevelopmentFile> File(string member, Category category, CancellationToken cancellation = default)
+    {
+        var file = await Recorded(member, category, cancellation);
+        return file is { Stage: Category.Probationary, Since: null }
+            && await database.First<DatesRow>($"select created_at, joined_on from member where id = {member}", cancellation)
+                is { JoinedOn: { } day }
+            ? file with { Since = day, Due = DevelopmentRules.DueOf(category, day) } : file;
+    }
+
+    private async Task<DevelopmentFile> Recorded(string member, Category category, CancellationToken cancellation = default) =>
         DevelopmentRules.Present(
             await database.First<DevelopmentFile>(
                 $"select member, version, stage, since, due, extended, full_since from development where member = {member}", cancellation),
@@ -202,8 +213,17 @@ public sealed class DevelopmentService(
             .Select(row => new Matter(MatterKind.Development, row.Member, null, null, new DateTimeOffset(row.Due, TimeOnly.MaxValue, calendar.Offset)) { At = row.Node });
 
     /// <summary>People in development in the subtree, the earliest date first. What is on record counts only for the stage that the person is in.</summary>
-    public Task<IReadOnlyList<DevelopmentLine>> Board(string path, CancellationToken cancellation) => database.Query<DevelopmentLine>($"""
-        select m.id as member, m.name, m.category as stage, m.node, n.name as node_name, n.path, d.since, d.due, coalesce(d.extended, 0) as extended
+    public async Task<IReadOnlyList<DevelopmentLine>> Board(string path, CancellationToken cancellation) =>
+    [
+        .. (await Lines(path, cancellation))
+            .Select(static it => it is { Since: { } since, Due: null } ? it with { Due = DevelopmentRules.DueOf(it.Stage, since) } : it)
+            .OrderBy(static it => it.Due ?? DateOnly.MaxValue),
+    ];
+
+    private Task<IReadOnlyList<DevelopmentLine>> Lines(string path, CancellationToken cancellation) => database.Query<DevelopmentLine>($"""
+        select m.id as member, m.name, m.category as stage, m.node, n.name as node_name, n.path,
+            coalesce(d.since, case when m.category = 'Probationary' then m.joined_on end) as since, d.due,
+                coalesce(d.extended, 0) as extended
         from member m
         join node n on n.id = m.node
         left join development d on d.member = m.id and d.stage = m.category
