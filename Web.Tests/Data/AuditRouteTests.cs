@@ -138,7 +138,26 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
         var entry = (await above.GetAsync("/api/audit")).Expect(HttpStatusCode.OK).Json.GetProperty("entries")[0];
 
         Assert.Equal(["at"], entry.EnumerateObject().Where(static it => it.Value.ValueKind == System.Text.Json.JsonValueKind.Number).Select(static it => it.Name));
-        (await above.GetAsync("/api/audit?before=2")).Expect(HttpStatusCode.BadRequest);
+        (await above.GetAsync("/api/audit?before=two")).Expect(HttpStatusCode.BadRequest);
+    }
+
+    [Fact]
+    public async Task A_numeric_before_counts_only_the_lines_that_the_reader_reads()
+    {
+        var secretary = await hub.AddSecretaryAsync();
+        using var reader = await hub.SignInAsync(secretary);
+        var hidden = new Grains.Commands.Changes().Audit(Grains.Consultations.ConsultationActions.Close, secretary.Node);
+        Assert.Null(await hub.Services.GetRequiredService<Grains.Commands.CommandRunner>().Run(hidden));
+
+        var all = await CountAsync(long.MaxValue);
+        Assert.InRange(all, 3, 49);
+        for (var before = 1; before <= all + 1; before++)
+        {
+            Assert.Equal(before - 1, await CountAsync(before));
+        }
+
+        async Task<int> CountAsync(long before) =>
+            (await reader.GetAsync($"/api/audit?before={before}")).Expect(HttpStatusCode.OK).Json.GetProperty("entries").GetArrayLength();
     }
 
     [Fact]
