@@ -349,6 +349,28 @@ public abstract partial class DuesSuite
     }
 
     [Fact]
+    public async Task A_finance_officers_own_first_base_and_own_cash_need_a_second_officer()
+    {
+        var (officer, bases) = (await _scene.MemberAsync(null, roles: Role.Finance), _scene.Get<BaseService>());
+        Assert.Equal(
+            Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 5_000_00, Since: June)));
+        Assert.False(await ImportsAsync());
+        await _scene.BaseAsync(officer, 5_000_00, June);
+        Assert.True(await ImportsAsync());
+
+        Assert.Equal(Rulebook.DuesOwnCash, await _scene.Dues.TakeCash(officer, officer.Member, new(NewId(), June, 50_00)));
+        var request = await AskAsync(officer, new(NewId(), DuesRequestKind.OwnCash, June, Fen: 50_00));
+        Assert.Equal((Rulebook.NotFound, 0), (await DecideAsync(officer, request), (await _scene.MonthAsync(officer)).Paid));
+        Done(await DecideAsync(Branch.Secretary, request));
+        var receipt = Assert.Single((await _scene.Dues.Own(officer)).Receipts);
+        Assert.Equal((50_00, PayChannel.Cash, Branch.Secretary.Member), (receipt.Fen, receipt.Channel, receipt.EnteredBy));
+
+        async Task<bool> ImportsAsync() => (await bases.Import(
+            officer, (await bases.People(officer, Branch.Id))!, TableFile.Of("姓名,基数,起始月份\n顾心萱,5000,2026-06"),
+                write: true)).Item2!.Imported;
+    }
+
+    [Fact]
     public async Task The_first_code_of_a_roster_that_an_officer_imported_locks_and_is_checked_once_it_has_been_used()
     {
         var id = $"m-{NewId()[..22]}";
@@ -373,7 +395,8 @@ public abstract partial class DuesSuite
     {
         var (officer, bases) = (await _scene.MemberAsync(roles: Role.Finance), _scene.Get<BaseService>());
         await (hasColleague ? Task.CompletedTask : ChangeAsync(Committee.Finance, Committee.Id, Category.Guest));
-        Done(await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
+        Assert.Equal(
+            Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
         Assert.Equal(Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
         var file = TableFile.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
         Assert.Equal(Rulebook.DuesOwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);

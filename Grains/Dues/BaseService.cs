@@ -30,7 +30,7 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
         var entered = asked is { Income: { } kind, Since: { } since }
             ? new DuesBase(member, since.FirstOfMonth(), kind, Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1, asked.Currency ?? Money.Currency, by.Name, now) : null;
         return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today) ? Rulebook.DuesBase
-            : member == by.Member && Pricing.MayLower(entered, account.Bases) ? Rulebook.DuesOwnBase
+            : member == by.Member && IsNew(account, entered) ? Rulebook.DuesOwnBase
             : Enter([account], [entered]).Then(await directory.TellDesks(account.Map, account.Payer.Node)).Audit(DuesActions.Base, "");
     });
 
@@ -100,5 +100,8 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
             .Then(DuesAccounts.Notify([.. news.Select(static it => it.Member).Distinct()], DuesNoticeKind.Base, bases[0].At, bases[0].EnteredBy));
     }
 
-    private static bool IsNew(DuesAccount account, DuesBase entered) => !account.Bases.Exists(it => it == entered with { EnteredBy = it.EnteredBy, At = it.At });
+    private static bool IsNew(DuesAccount account, DuesBase entered) => IsNew(account.Bases, entered);
+
+    internal static bool IsNew(IEnumerable<DuesBase> stored, DuesBase entered) =>
+        !stored.Any(it => it == entered with { EnteredBy = it.EnteredBy, At = it.At });
 }

@@ -112,8 +112,15 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
         var (rights, matters) = (await directory.RightsOf(officer), new List<Matter>());
-        foreach (var node in rights.Desks.Where(_ => rights.Map.FirstMonth is not null))
+        foreach (var node in rights.Desks)
         {
+            if (rights.Map.FirstMonth is null)
+            {
+                var checks = (await DuesLock.Checks(database, node, [])).Where(it => DuesRequests.MayDecide(rights, it));
+                matters.AddRange(checks.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)));
+                continue;
+            }
+
             var list = await Worklist(rights, node);
             DateTimeOffset[] since =
             [

@@ -14,7 +14,12 @@ namespace Grains.Dues;
 /// </summary>
 internal static class DuesLock
 {
-    private static Sql Locks => $"kind = 'Identity' and state in ('Pending', 'Refused')";
+    public static Sql Locks => $"kind = 'Identity' and state in ('Pending', 'Refused')";
+
+    /// <summary>
+    /// Whether an officer has replaced the first way into the account of the member <c>m</c>, whose credential is <c>c</c>.
+    /// </summary>
+    public static Sql IsReset => $"(c.code_until is not null or m.phone_by is not null or m.staff_at > m.created_at)";
 
     /// <summary>Part of the transaction that stores the codes.</summary>
     public static async Task AfterNewCodes(HubDatabase database, DbTransaction transaction, string[] members, string officer, DateTimeOffset now)
@@ -43,6 +48,14 @@ internal static class DuesLock
         return new Changes().May(Close(members, now)).May(Open(members, officer, now));
     }
 
+    /// <summary>Anybody can hand in a declaration, so an officer who accepts one and gives its author a post may be that author.</summary>
+    public static Changes AfterAppointment(string member, string officer, DateTimeOffset now) => new Changes().May(Open(
+        $"""
+        (select subject from organisation_change where subject = {member} and version = 0 and cause = 'declared' and actor = {officer}
+            and not exists (select 1 from dues_request where member = {member} and kind = 'Identity'))
+        """,
+        officer, now));
+
     private static Sql Close(Sql members, DateTimeOffset now) =>
         $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";
 
@@ -66,13 +79,17 @@ internal static class DuesLock
     /// <summary>
     /// The checks at one desk. Each waits until the code has been used, because the issuer could still use it afterwards.
     /// Officers are also listed at the levels above, since their own branch may have nobody left who can confirm them.
+    /// A reset also locks earlier consultations and cases, so it is listed without books too, at the branch and one level up.
     /// </summary>
     /// <param name="branches">Those whose members the desk looks after.</param>
     public static Task<IReadOnlyList<DuesRequest>> Checks(HubDatabase database, BooksNode desk, string[] branches) => database.Query<DuesRequest>($"""
         select r.*, m.name from dues_request r join member m on m.id = r.member join credential c on c.member = r.member join node n on n.id = r.desk
-        where r.decided_at is null and r.kind = 'Identity' and c.must_change = 0 and m.category in ('Full', 'Probationary', 'Disciplined')
-            and (r.desk in {branches} or (replace(n.path, {desk.Path}, '') <> n.path
-                and exists (select 1 from office o where o.member = r.member and o.role in ('Finance', 'Secretary', 'Deputy') and o.ended_at is null)))
+        where r.decided_at is null and r.kind = 'Identity' and c.must_change = 0 and (
+            (r.desk in {branches} and m.category in ('Full', 'Probationary', 'Disciplined'))
+            or ({desk.Id} in (n.id, n.parent) and {IsReset})
+            or (replace(n.path, {desk.Path}, '') <> n.path and exists (
+                select 1 from office o where o.member = r.member and substr(o.node, 1, 2) = 'b-' and o.ended_at is null
+                    and o.role not in ('Operations', 'Publicist', 'Instructor'))))
         order by r.at limit {Paging.Most}
         """);
 }

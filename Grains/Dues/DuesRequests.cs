@@ -26,6 +26,10 @@ public enum DuesRequestKind
     Identity,
     /// <summary>The base of a finance officer who has no colleague to confirm it. The secretary countersigns without seeing it.</summary>
     OwnBase,
+    /// <summary>
+    /// A finance officer's own cash, for the open months up to the one named. It is booked when the secretary countersigns.
+    /// </summary>
+    OwnCash,
 }
 
 /// <summary>The names are stored; never rename one.</summary>
@@ -75,6 +79,11 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         if (await accounts.Load(by.Member, now) is not { Home: { } home } account || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard))
         {
             return Rulebook.DuesNothing;
+        }
+
+        if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(by)).Serves(home.Id))
+        {
+            return Rulebook.Invalid;
         }
 
         var (refusal, request) = await Complete(
@@ -128,8 +137,7 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
                 update dues_request set state = {next.State}, desk = {next.Desk}, barred = {next.Barred}, answer = {answer}, decided_at = {next.DecidedAt}, fen = null
                 where id = {id} and state = {request.State}
                 """)
-            .Then(next is { Kind: DuesRequestKind.Base or DuesRequestKind.OwnBase, State: DuesRequestState.Granted }
-                ? BaseService.Enter([account], [request.ToBase(by.Name, now)]) : DuesAccounts.Save(account.Reprice()))
+            .Then(await Apply(account, next, by))
             .Then(DuesAccounts.Notify(request.Kind == DuesRequestKind.Case ? [] : [request.Member], DuesNoticeKind.Decision, now, by.Name, Urgency.Soon))
             .Then(await directory.TellDesks(account.Map, request.Desk))
             .Audit(DuesActions.Decide, id);
@@ -156,6 +164,26 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         && !(account.Map.PolicyOf(account.ThisMonth).RetiredByBranch && account.PriceOf(request.Since)?.Base.Kind == IncomeKind.Retired)
         && account.Map.Committee(request.Desk) is { } committee && committee.Id != request.Desk ? committee.Id : null;
 
+    private async Task<Changes> Apply(DuesAccount account, DuesRequest decided, Actor by) => (decided.State, decided.Kind) switch
+    {
+        (DuesRequestState.Granted, DuesRequestKind.Base or DuesRequestKind.OwnBase) =>
+            BaseService.Enter([account], [decided.ToBase(by.Name, account.Now)]),
+        (DuesRequestState.Granted, DuesRequestKind.OwnCash) => await BookCash(account, decided, by),
+        _ => DuesAccounts.Save(account.Reprice()),
+    };
+
+    private async Task<Changes> BookCash(DuesAccount account, DuesRequest request, Actor by)
+    {
+        var (refusal, bill) = DuesService.Bill(account, request.Until, request.Fen, 0, "");
+        if (refusal is not null || account.Home is not { } home || account.Map.Books(home.Id) is not { } books)
+        {
+            return refusal ?? Rulebook.DuesNothing;
+        }
+
+        var channel = bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash;
+        return await receipts.Issue(account, Orders.NewId(), books.Id, home.Id, channel, bill, account.Now, by);
+    }
+
     private async Task<bool> IsOnlyFinanceOfficer(Actor member, string branch)
     {
         var rights = await directory.RightsOf(member);
@@ -172,6 +200,10 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
             case DuesRequestKind.Base:
                 it = it with { Since = since, Income = asked.Income, Fen = asked.Income is { } kind && Pricing.IsFlat(kind) ? 0 : asked.Fen, Currency = asked.Currency ?? Money.Currency };
                 return (it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today) ? null : Rulebook.DuesBase, it);
+            case DuesRequestKind.OwnCash:
+                var (unpayable, bill) = DuesService.Bill(account, since, asked.Fen, 0, "");
+                return unpayable is not null ? (unpayable, it)
+                    : (null, it with { Since = bill.Lines[0].Month, Until = since, Fen = asked.Fen, Note = "" });
             case DuesRequestKind.Abroad when !policy.AbroadRests:
                 return (Rulebook.DuesAbroad, it);
             case DuesRequestKind.Relief or DuesRequestKind.Abroad:

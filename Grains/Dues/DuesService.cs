@@ -176,6 +176,11 @@ public sealed class DuesService(
             return rights.Denied;
         }
 
+        if (member == by.Member)
+        {
+            return Rulebook.DuesOwnCash;
+        }
+
         var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, asked.UpTo, asked.Fen, asked.Extra, asked.Note));
         return refusal ?? (await receipts.Issue(account, id, account.Map.Books(node)!.Id, node, bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash, bill, now, by))
             .Audit(DuesActions.Cash, "");
@@ -185,7 +190,7 @@ public sealed class DuesService(
 
     private static string Hash(string? token) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token ?? "")));
 
-    private static (Refusal?, DuesBill) Bill(DuesAccount account, DateOnly? upTo, long? shown, long? extra, string? note)
+    internal static (Refusal?, DuesBill) Bill(DuesAccount account, DateOnly? upTo, long? shown, long? extra, string? note)
     {
         var bill = account.BillUpTo(upTo) with { Extra = extra ?? 0, Note = PlainText.Clean(note) };
         var refusal = shown is null || bill.Extra is < 0 or > ExtraMost ? Rulebook.DuesAmount

@@ -60,11 +60,6 @@ public static class Pricing
         it.Fen is >= 0 and <= BaseMost && it.Since >= today.AddYears(-policy.BaseYears) && it.Since <= today.AddYears(1)
         && (it.Currency == Money.Currency || (policy.Foreign && IsCurrency(it.Currency)));
 
-    /// <summary>Whether a new base could cost less than the one it replaces.</summary>
-    public static bool MayLower(DuesBase next, IReadOnlyList<DuesBase> bases) =>
-        (bases.Where(it => it.Since <= next.Since).MaxBy(static it => it.Since) ?? bases.MinBy(static it => it.Since)) is { } before
-        && (next.Fen < before.Fen || (next.Kind, next.Currency) != (before.Kind, before.Currency));
-
     public static bool IsCurrency(string? code) => code is { Length: 3 } && code.All(char.IsAsciiLetterUpper);
 
     /// <summary>Null without a base, or without the month's exchange rate.</summary>

@@ -280,7 +280,12 @@ public static class Rulebook
     public static readonly Refusal ConsultationOpen = new("consultation.open", "咨询办结后才能评价。", "You can say whether it helped once the consultation is closed.");
     public static readonly Refusal ConsultationTaken = new("consultation.taken", "已有其他负责人接手。", "Another officer is already handling this.");
     public static readonly Refusal ConsultationHand = new("consultation.hand", "这件咨询由其他负责人办理，请先接手或请其转交。", "Another officer is handling this. Take it over first, or ask them to hand it over.");
-    public static readonly Refusal ConsultationOfficer = new("consultation.officer", "只能转交给本组织班子的其他成员。", "It can be handed only to another officer of the same committee.", 400);
+    public static readonly Refusal ConsultationOfficer = new(
+        "consultation.officer", "只能转交给本组织班子里能看到这件咨询的其他成员。",
+        "It can be handed only to another officer of the same committee who can read it.", 400);
+    public static readonly Refusal ConsultationReader = new(
+        "consultation.reader", "请选择本组织班子的一位成员。",
+        "Please choose an officer of this committee.", 400);
     public static readonly Refusal ConsultationMemberOnly = new("consultation.member-only", "只有咨询的本人可以这样做。", "Only the member who asked may do this.", 403);
     public static readonly Refusal ConsultationMoved = new("consultation.moved", "咨询人已转到其他组织，原来的咨询只能查看。", "The member has moved to another organisation. The old conversation can only be read.");
     public static readonly Refusal ConsultationFull = new("consultation.full", "这件咨询内容已满，请另开一件。", "This consultation is full; please open another.");
@@ -416,7 +421,8 @@ public static class Rulebook
     public static readonly Refusal OfficeSecretary = new("office.secretary", "本组织已有书记，请先免去现任书记。", "This organisation already has a secretary. Please end that person's term first.");
     public static readonly Refusal OfficeRole = new("office.role", "这类组织不设该职务。", "This kind of organisation has no such post.", 400);
     public static readonly Refusal OfficeReason = new("office.reason", "请填写免职理由，最多 200 个字。", "Ending a post needs a reason of at most 200 characters.", 400);
-    public static readonly Refusal OfficeElected = new("office.elected", "这个职务应由选举产生。上级任命须写明理由，最多 200 个字。", "This post is normally elected. An appointment from above needs a reason of at most 200 characters.", 400);
+    public static readonly Refusal OfficeElected = new("office.elected", "这个职务应由选举产生。直接任命须写明理由，最多 200 个字。",
+        "This post is normally elected. A direct appointment needs a reason of at most 200 characters.", 400);
     public static readonly Refusal OfficeFinance = new("office.finance", "财务须由党员担任。", "The finance officer must be a Party member.", 403);
     public static readonly Refusal OfficeEnded = new("office.ended", "没有正在担任的该职务。", "Nobody holds this post at the moment.");
 
@@ -551,6 +557,9 @@ public static class Rulebook
     public static readonly Refusal CardUntil = new("card.until", "活动证有效期不超过 6 个月；连续超过 6 个月请转接组织关系。", "A card is valid for at most 6 months; for a longer stay please transfer your membership.", 400);
     public static readonly Refusal CardRunning = new("card.running", "在这个支部已有活动证或申请。", "There is a card or a request for this branch already.");
     public static readonly Refusal CardState = new("card.state", "活动证的状态已有变化，请刷新后再看。", "The card has changed in the meantime. Please reload.");
+    public static readonly Refusal CardDues = new(
+        "card.dues", "请填写月份和金额（1 分到 10 万元），每月登记一次。",
+        "Please give the month and an amount up to 100,000 yuan; a month is entered once.", 400);
     public static readonly Refusal CardRegistered = new("card.registered", "活动证由正式组织关系所在的支部发给；请先转入组织关系。", "A card is given by the branch that holds your formal membership; please transfer it first.", 403);
 
     // Dues and funds
@@ -568,7 +577,12 @@ public static class Rulebook
     public static readonly Refusal DuesLocked = new("dues.locked", "你的登录码经过别人的手。请先找另一位负责人（财务、书记或副书记）确认是你本人，再办理党费和经费。", "An officer has seen your sign-in code. Before you deal with dues or funds, please ask another one (a finance officer, secretary or deputy) to confirm that it's you.", 403);
     public static readonly Refusal DuesNote = new("dues.note", "请写明情况，最多 200 个字。", "Please add a note of at most 200 characters.", 400);
     public static readonly Refusal DuesNothing = new("dues.nothing", "现在没有需要在这里办理的党费。", "There are no dues to deal with here right now.");
-    public static readonly Refusal DuesOwnBase = new("dues.own-base", "不能自己调低本人的基数，或改变其类别、币种。请在“我的党费”里申报，由另一位负责人确认。", "You can't lower your own base or change its kind or currency. Please submit it under My dues for another officer to confirm.", 403);
+    public static readonly Refusal DuesOwnBase = new(
+        "dues.own-base", "不能自己录入本人的基数。请在“我的党费”里申报，由另一位负责人确认。",
+        "You can't enter your own base. Please submit it under My dues for another officer to confirm.", 403);
+    public static readonly Refusal DuesOwnCash = new(
+        "dues.own-cash", "不能自己收本人的现金，须由另一位负责人收取或确认。",
+        "You can't take your own cash. Another officer has to take it or confirm it.", 403);
     public static readonly Refusal DuesPeriod = new("dues.period", "减免最长 12 个月，可以免交或按 ¼、½、¾ 交；出国最长 60 个月。起始月份须在前后一年内。", "Relief lasts up to 12 months and waives dues or sets them to ¼, ½ or ¾. A stay abroad lasts up to 60. Both start within a year of now.", 400);
     public static readonly Refusal DuesPolicy = new("dues.policy", "新规定须写明依据，最早从下个月起生效，各项数值须在允许范围内。", "A policy needs a source, starts next month at the earliest, and keeps each value within its limits.", 400);
     public static readonly Refusal DuesProvider = new("dues.provider", "支付服务暂时没有响应。稍后再试，或交给财务。", "The payment service isn't answering. Try again later, or pay the finance officer.", 503);
@@ -756,7 +770,9 @@ public static class Rulebook
     public static readonly Refusal DisclosureFull = new("disclosure.full", "往来已经有 100 条，不能再写了。", "There are 100 messages already, so no more can be added.");
     public static readonly Refusal DisclosurePassphrase = new("disclosure.passphrase", "口令或恢复码不对。", "The passphrase or recovery code is wrong.", 400);
     public static readonly Refusal DisclosureWeak = new("disclosure.weak", "口令至少 14 个字符，不能容易猜到，也不能和登录密码相同。可以用几个不相干的词。", "A passphrase needs at least 14 characters, must be hard to guess and must differ from your password. Try a few unrelated words.", 400);
-    public static readonly Refusal DisclosureUnconfirmed = new("disclosure.unconfirmed", "你的登录码是别人发的。请先让另一位干部确认账号在你本人手里，再重新开始。", "An officer issued your sign-in code. Another officer has to confirm that the account is in your hands before you can start anew.", 403);
+    public static readonly Refusal DisclosureUnconfirmed = new(
+        "disclosure.unconfirmed", "你的登录码是别人发的。请先让另一位干部确认账号在你本人手里，再设置口令。",
+        "An officer issued your sign-in code. Another officer has to confirm that it's you before you can set a passphrase.", 403);
     public static readonly Refusal DisclosureLocked = new("disclosure.locked", "已经锁定，请重新输入口令。", "This is locked. Enter your passphrase again.", 403);
     public static readonly Refusal DisclosureState = new("disclosure.state", "现在不能做这一步，可能有同事刚办过。请重新打开看看。", "This step isn't possible now. A colleague may just have acted, so open it again.");
     public static readonly Refusal DisclosureBarred = new("disclosure.barred", "不能转给被举报人所在或者管得到的组织。", "It can't go to a body that the accused belongs to or is above.");
@@ -879,7 +895,7 @@ public static class Rulebook
     public static readonly Refusal SettingIncomplete = new("setting.incomplete", "这一组设置要一起填写，或者全部留空，否则系统无法启动。", "Fill in this group's settings together, or leave them all empty. The hub would not start otherwise.", 400);
 
     // Search
-    public static readonly Refusal SearchShort = new("search.short", "每个词至少两个字。", "Each word needs at least two characters.", 400);
+    public static readonly Refusal SearchShort = new("search.short", "每个词至少两个字。", "Each Chinese word needs at least two characters.", 400);
     public static readonly Refusal SearchLong = new("search.long", "要找的内容最多 100 个字。", "Search for at most 100 characters.", 400);
 
     // Duties, and members who were not seen

@@ -150,6 +150,7 @@ export default {
   requests: {
     identity: 'Identity check after a new code',
     ownBase: 'Finance officer’s own base',
+    ownCash: 'Finance officer’s own cash',
     base: 'Propose a base',
     quarterly: 'Pay quarterly',
     relief: 'Ask for relief',

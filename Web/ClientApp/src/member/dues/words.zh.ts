@@ -148,6 +148,7 @@ export default {
   requests: {
     identity: '用登录码登录后确认本人',
     ownBase: '财务调整本人基数',
+    ownCash: '财务本人交现金',
     base: '申报基数',
     quarterly: '按季交纳',
     relief: '申请减免',

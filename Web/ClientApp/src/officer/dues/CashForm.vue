@@ -4,6 +4,7 @@ import { post } from '@/shared/api/http'
 import type { DuesView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
+import { useSession } from '@/shared/stores/session'
 import BigAmount from '@/member/dues/BigAmount.vue'
 import BillFields from '@/member/dues/BillFields.vue'
 import { useMoney } from '@/member/dues/money'
@@ -13,8 +14,17 @@ const props = defineProps<{ member: string; view: DuesView }>()
 const { t, monthsOf } = useMoney()
 const { choice, bill, asked } = useBill(() => props.view)
 const taken = ref(false)
+/** One's own cash is booked only when a second officer confirms it. */
+const isOwn = useSession().me?.member === props.member
 const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
-  await post('/api/members/{id}/dues/cash', { requestId, ...asked.value }, { id: props.member })
+  if (isOwn)
+    await post('/api/me/dues/requests', {
+      requestId,
+      kind: 'ownCash',
+      since: asked.value.upTo,
+      fen: asked.value.fen,
+    })
+  else await post('/api/members/{id}/dues/cash', { requestId, ...asked.value }, { id: props.member })
   taken.value = true
 })
 </script>
@@ -28,12 +38,14 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
       </p>
       <BigAmount :fen="asked.fen" />
     </div>
-    <p v-if="taken" role="status" data-testid="cash-taken">{{ t('funds.cashTaken') }}</p>
+    <p v-if="taken" role="status" data-testid="cash-taken">
+      {{ t(isOwn ? 'funds.ownCash.asked' : 'funds.cashTaken') }}
+    </p>
     <template v-else>
-      <BillFields :model-value="choice" :bills="view.bills" />
+      <BillFields v-if="!isOwn" :model-value="choice" :bills="view.bills" />
       <RefusalNote :refusal="refusal" />
       <button class="button primary" :aria-busy="busy" data-testid="cash-take">
-        {{ t('funds.takeCash') }}
+        {{ t(isOwn ? 'funds.ownCash.ask' : 'funds.takeCash') }}
       </button>
     </template>
   </form>

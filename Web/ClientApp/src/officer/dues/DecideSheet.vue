@@ -13,7 +13,7 @@ const { t, span } = useMoney()
 const form = reactive({ grant: true, answer: '' })
 const { kind } = props.request
 const isFinding = kind === 'case' || kind === 'dispute'
-const hasGuidance = isFinding || kind === 'identity' || kind === 'ownBase'
+const hasGuidance = isFinding || kind === 'identity' || kind === 'ownBase' || kind === 'ownCash'
 
 async function decide(requestId: string) {
   await post('/api/dues/requests/{id}', { requestId, ...form }, { id: props.request.id })

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import Sheet from '@/shared/components/Sheet.vue'
+import { useSession } from '@/shared/stores/session'
 import BaseSheet from '@/member/dues/BaseSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import Loaded from '@/member/dues/Loaded.vue'
@@ -21,12 +22,14 @@ const payer = figuresOf(() => post('/api/members/{id}/dues/look', {}, { id: prop
 void payer.load()
 const next = ref<'base' | 'proposal'>()
 const voiding = ref<Draft>()
+/** One's own base is only proposed. */
+const isOwn = useSession().me?.member === props.member
 </script>
 
 <template>
   <BaseSheet
     v-if="next === 'base'"
-    :member="member"
+    :member="isOwn ? undefined : member"
     :from="payer.data?.dues.months.find((it) => it.state === 'unpriced')?.month"
     @close="emit('close')"
   />
@@ -39,7 +42,7 @@ const voiding = ref<Draft>()
   <EntrySheet v-else-if="voiding" :draft="voiding" @close="emit('close')" />
   <Sheet v-else :title="name" @close="emit('close')">
     <Loaded v-slot="{ data }" :figures="payer">
-      <button v-if="data.proposed" type="button" class="button" @click="next = 'proposal'">
+      <button v-if="data.proposed && !isOwn" type="button" class="button" @click="next = 'proposal'">
         {{ t('funds.checkProposal') }}
       </button>
       <CashForm

@@ -116,8 +116,15 @@ export default {
     no: 'No good reason',
   },
   identity: {
-    line: 'Ask the member, in person or by phone, whether they used the new code and set a password. Until you confirm, the account shows no amounts and can do nothing with funds.',
+    line: 'Ask the member, in person or by phone, whether they used the new code and set a password. Until you confirm, the account shows no amounts, questions or cases, and can do nothing with funds.',
     yes: 'It was the member',
+    no: 'It was not',
+  },
+  ownCash: {
+    ask: 'Ask the secretary to confirm',
+    asked: 'Sent. It is booked once the secretary confirms it.',
+    line: 'A finance officer can’t take their own cash. Please confirm that the cash for these months was paid in. The amount is not shown.',
+    yes: 'It was paid in',
     no: 'It was not',
   },
   ownBase: {
