@@ -29,7 +29,7 @@ public abstract partial class ContactSuite
         Assert.Equal((false, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
         Assert.Equal(filing.DueAt, Assert.Single(await DeskAsync<ContractService>(Committee)).Due);
         Assert.Empty(await DeskAsync<ContractService>(_secretary));
-        Assert.Equal((Rulebook.ContractHold, Rulebook.ContractHold, Rulebook.ContractHold), (await Dismiss(Committee), await Dismiss(_secretary), await Withdraw()));
+        Assert.Equal((Rulebook.ContractHold, Rulebook.ContractHold), (await Dismiss(Committee), await Withdraw()));
 
         // No clock decides about a post.
         hub.Clock.Advance(TimeSpan.FromDays(30));
@@ -109,6 +109,15 @@ public abstract partial class ContactSuite
         Assert.Equal([ContactNews.ContractFiled], await NewsAsync(deputy));
         Assert.Empty(await Filings.Of(namesake, 0));
         Assert.Null(await Get<OfficeService>().End(Committee, _branch.Id, new EndOffice(Request, deputy.Member, Role.Deputy, "合同解除")));
+    }
+
+    [Fact]
+    public async Task A_filing_does_not_keep_the_secretary_from_resigning()
+    {
+        Assert.Null(await FileAsync());
+        Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary)));
+        Assert.Equal("resigned", await hub.Database.First<string>($"select ended_why from office where member = {_secretary.Member}"));
+        Assert.Single(await DeskAsync<ContractService>(Committee));
     }
 
     [Fact]

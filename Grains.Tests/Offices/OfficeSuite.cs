@@ -92,7 +92,8 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await AppointAsync(_people.Officer, _people.Member.Member, Role.Instructor));
         Assert.Equal("right.relation-elsewhere", (await AppointAsync(_people.Above, (await _people.PersonAsync(relation: Relation.Pocket)).Member, Role.Deputy))?.Rule);
         Assert.Equal("right.probationary", (await AppointAsync(_people.Above, (await _people.PersonAsync(Category.Probationary)).Member, Role.Deputy))?.Rule);
-        Assert.Equal("office.place", (await AppointAsync(_people.Above, (await _people.PersonAsync(node: _people.Root)).Member, Role.Deputy))?.Rule);
+        var outsider = await _people.PersonAsync(node: await _people.Scene.NodeAsync());
+        Assert.Equal("office.place", (await AppointAsync(_people.Above, outsider.Member, Role.Deputy))?.Rule);
         Assert.Equal("office.term", (await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy, years: 6))?.Rule);
         Assert.Equal("office.role", (await AppointAsync(_people.Above, _people.Member.Member, Role.GroupLeader))?.Rule);
         var self = new Appoint(People.Request(), _people.Above.Member, Role.Instructor, 3);
@@ -125,6 +126,35 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Desk.Appoint(_people.Above, _people.Root.Id, new Appoint(People.Request(), _people.Member.Member, Role.Finance, 3)));
         Assert.Null(await AppointAsync(_people.Above, _people.Member.Member, Role.Deputy));
         Assert.Equal([(false, "届中调整"), (false, null)], (await Desk.Running(_people.Branch.Id, hub.Clock.GetUtcNow())).Select(static it => (it.Elected, it.Reason)));
+    }
+
+    [Fact]
+    public async Task A_post_to_which_somebody_was_sent_outlasts_a_change_of_their_home()
+    {
+        var home = await _people.Scene.NodeAsync(_people.Root, "第二支部");
+        var sent = (await _people.PersonAsync(node: home)).Member;
+        Assert.Null(await AppointAsync(_people.Above, sent, Role.Secretary));
+        Assert.Null(await Desk.Appoint(_people.Above, home.Id, new(People.Request(), sent, Role.Secretary, 3, "届中调整")));
+        Assert.Equal([_people.Branch.Id], await PostsAfterAsync(home.Id, _people.Root.Id));
+        Assert.Empty(await PostsAfterAsync(_people.Root.Id, "x-outside"));
+
+        async Task<IEnumerable<string>> PostsAfterAsync(string from, string to)
+        {
+            var leave = OfficeService.Leave(sent, from, to, hub.Clock.GetUtcNow());
+            Assert.Null(await hub.Services.GetRequiredService<CommandRunner>().Run(new Changes().Write(leave)));
+            return (await _people.ActorAsync(sent)).Offices.Select(static it => it.Node);
+        }
+    }
+
+    [Fact]
+    public async Task A_lone_branch_is_asked_for_a_reason_without_mention_of_a_superior()
+    {
+        var branch = await _people.Scene.NodeAsync();
+        var (secretary, member) = (await _people.Scene.MemberAsync(branch), await _people.Scene.MemberAsync(branch));
+        await _people.Scene.OfficeAsync(secretary, branch, Role.Secretary);
+        var refusal =
+            await Desk.Appoint(await _people.ActorAsync(secretary.Id), branch.Id, new(People.Request(), member.Id, Role.Finance, 3));
+        Assert.Equal("这个职务应由选举产生。直接任命须写明理由，最多 200 个字。", refusal?.Zh);
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public static class RosterScope
         var home = charter.Subtree ? actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) : actor.Node == charter.Node;
         var beside = actor.Memberships.Where(m => m.Node == charter.Node
             || (charter.Subtree && m.Path.StartsWith(charter.NodePath, StringComparison.Ordinal)));
-        var welcome = false;
+        var welcome = IsSentIn(charter, actor);
         foreach (var membership in beside)
         {
             welcome |= membership.Kind == MembershipKind.Life || (membership.Kind == MembershipKind.Seat && charter.Type.TakesGuests());
@@ -39,6 +39,11 @@ public static class RosterScope
         var invited = charter.Activists && Rights.IsInDevelopment(actor.Category);
         return home && Rights.IsPartyMember(actor.Category) ? true : welcome || (home && invited) ? false : null;
     }
+
+    private static bool IsSentIn(GatheringCharter charter, Actor actor) =>
+        actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role))
+        && !Chat.Is(charter.Id) && !Outside.IsOutside(charter.NodePath)
+        && !actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal);
 
     /// <summary>
     /// Keeps order: an officer of the node or above; in a chat of that very node alone; in a virtual branch or life group also the member who summoned, as

@@ -84,6 +84,10 @@ internal static class Rosters
         end
         """;
 
+    /// <summary>Whether <c>o</c> is a committee post at the path, and its holder's home <c>h</c> lies elsewhere.</summary>
+    public static Sql SentIn(Sql path) =>
+        $"{CommitteePost} and substr(o.node, 1, 2) = 'b-' and substr(h.path, 1, length({path})) <> {path}";
+
     /// <summary>Whether the post <c>o</c> is still held at that moment.</summary>
     public static Sql Held(Sql at) => $"o.ended_at is null and (o.until is null or o.until > {at})";
 
@@ -128,6 +132,7 @@ internal static class Rosters
         """;
 
     // People who belong by a card or a seat have no vote here, and a seat is not expected either.
+    // An officer who was sent in is invited, but is expected and votes at home.
     private static Sql Members(GatheringCharter charter) => $"""
         select m.id as member, m.name, n.name as unit, m.category, m.relation, case when {PartyMember} then 1 else 0 end as expected,
             {VotesAtHome} as eligible, case when {Granted(charter)} then 1 else 0 end as granted, 0 as tie
@@ -141,6 +146,10 @@ internal static class Rosters
         join member m on m.id = s.member
         join node h on h.id = m.node
         where {Within(charter)} and case when s.kind = 'Seat' then {charter.Type.TakesGuests()} = 1 else s.kind = 'Life' or {Attends(charter)} end
+        union all
+        select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 3
+        from office o join member m on m.id = o.member join node h on h.id = m.node
+        where o.node = {charter.Node} and {SentIn($"{charter.NodePath}")} and {Held($"{charter.OpensAt}")}
         """;
 
     private static Sql PastCommittee(GatheringCharter charter) => $"""

@@ -31,7 +31,12 @@ public sealed class Dismissals(HubDatabase database, IOrganisationStore organisa
             select count(*) from node n where n.id = {node.Id} and n.dissolved_at is null
                 and not exists (select 1 from office o where o.node = n.id and o.role = {role} and o.role = {Role.Secretary} and o.ended_at is null)
             """) > 0;
-        return !isFree || OfficeRules.AskHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, member.Path.StartsWith(node.Path, StringComparison.Ordinal)) is not null
+        // Somebody who was sent in never had their home there. Somebody who has moved away since would have lost the post by that.
+        var isInReach = member.Path.StartsWith(node.Path, StringComparison.Ordinal) || await database.First<long>($"""
+            select count(*) from membership where member = {member.Member} and kind = 'Home' and until >= {decision.At}
+            """) == 0;
+        return !isFree
+            || OfficeRules.AskHolder(reviewer, role, node.Kind, node.Path, member.Category, member.Relation, isInReach) is not null
             ? Rulebook.AppealUndo
             : Tell(node.Id, member.Member).Then(Accounts.Promotion.Of(member.Member, node.Id, role)).Must($"""
                 insert into office (member, node, role, since, until, appointed_by, election, reason)

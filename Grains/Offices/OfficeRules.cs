@@ -26,7 +26,8 @@ public static class OfficeRules
             : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? Rulebook.OfficeTerm
             : holder is null ? Rulebook.NotFound
             : holder.Member == by.Member ? Rulebook.OfficeSelf
-            : AskHolder(by, role, node.Kind, node.Path, holder.Category, holder.Relation, holder.Path.StartsWith(node.Path, StringComparison.Ordinal))
+            : AskHolder(by, role, node.Kind, node.Path, holder.Category, holder.Relation,
+                holder.Path.StartsWith(Reach(by, node.Path), StringComparison.Ordinal))
             ?? (running.Any(o => o.Role == role && o.Member == holder.Member) ? Rulebook.OfficeHeld
             : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary) ? Rulebook.OfficeSecretary
             : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null ? Rulebook.OfficeElected
@@ -35,7 +36,8 @@ public static class OfficeRules
 
     /// <summary>Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or one below it.</summary>
     public static Refusal? AskPost(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation) =>
-        Rights.AskAppoint(by, role, kind, nodePath) ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isBelow: true) : Rulebook.OfficeRole);
+        Rights.AskAppoint(by, role, kind, nodePath)
+        ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true) : Rulebook.OfficeRole);
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
@@ -54,15 +56,21 @@ public static class OfficeRules
             : null;
     }
 
+    /// <summary>The path of the subtree from which the officer fills the node's posts: their own, if they stand above the node.</summary>
+    public static string Reach(Actor by, string nodePath) =>
+        DataRights.Rolls(by).Where(path => nodePath.StartsWith(path, StringComparison.Ordinal))
+            .MinBy(static path => path.Length) ?? nodePath;
+
     // To a stranger the node is not there.
     private static bool IsThere(Actor by, NodeRow node) => Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path);
 
     // Committee posts take the right to stand for election, which hangs on the formal relation; posts of work do not. But
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
-    internal static Refusal? AskHolder(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isBelow) =>
+    internal static Refusal? AskHolder(
+        Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isInReach) =>
         role == Role.Instructor && !Rights.IsPartyMember(category) ? Rulebook.RightNotMember
         : role == Role.Finance && !Rights.IsPartyMember(category) ? Rulebook.OfficeFinance
-        : role != Role.Instructor && !isBelow ? Rulebook.OfficePlace
+        : role != Role.Instructor && !isInReach ? Rulebook.OfficePlace
         : Rights.IsPostOfWork(role) ? relation == Relation.Registered ? null : DataRights.AskStanding(by, kind, nodePath) is null ? null : Rulebook.OfficeConfirmed
         : Rights.Ask(category, relation, Right.Stand);
 

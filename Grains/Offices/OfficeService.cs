@@ -66,6 +66,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
         var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
         return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
             .Then(Accounts.Promotion.Of(holder.Member, node, asked.Role.Value))
+            .Then(Dues.DuesLock.AfterAppointment(holder.Member, by.Member, now))
             .May(Expire(node, asked.Role.Value, now))
             .Must($"""
                 insert into office (member, node, role, since, until, appointed_by, reason)
@@ -90,7 +91,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
                     where member = {running.Member} and node = {node} and role = {running.Role} and since = {running.Since}
                         and ended_at is null and (until is null or until > {now})
                     """)
-                .Then(await ContractHold.Ask(database, running.Role == Role.Secretary ? running.Member : null, asked.OtherCause));
+                .Then(await ContractHold.Ask(database, running.Role == Role.Secretary && !own ? running.Member : null, asked.OtherCause));
         });
 
     /// <summary>
@@ -180,13 +181,16 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
 
     /// <summary>
     /// Whoever moves to another node leaves the posts that do not cover it. Those on a node above go on, and so do those in
-    /// what members found themselves: it has no place in the tree.
+    /// what members found themselves: it has no place in the tree. Somebody who was sent in keeps that post while they stay in the tree.
     /// </summary>
-    internal static RelationWrite Leave(string member, string node, DateTimeOffset at) => new StatementWrite(Sql.May($"""
+    internal static RelationWrite Leave(string member, string from, string node, DateTimeOffset at) => new StatementWrite(Sql.May($"""
         update office set until = {at}, ended_at = {at}, ended_why = 'transfer'
         where member = {member} and ended_at is null and (until is null or until > {at}) and substr(node, 1, 2) = 'b-' and not exists (
             select 1 from node held join node now on now.id = {node}
             where held.id = office.node and substr(now.path, 1, length(held.path)) = held.path)
+            and (role = 'Instructor' or substr({node}, 1, 2) <> 'b-' or exists (
+                select 1 from node held join node home on home.id = {from}
+                where held.id = office.node and substr(home.path, 1, length(held.path)) = held.path))
         """));
 
     /// <summary>Ends the old terms and begins the elected ones in the same instant.</summary>

@@ -257,7 +257,7 @@ internal sealed class TransferRules(
                 changes.Write(new StandingChange(standing.Member, standing.Version, target, standing.Category, relation, now, "transfer", it.Id, by.Member));
             }
 
-            changes.Write(OfficeService.Leave(standing.Member, target, now), new CardsFollow(standing.Member, target, now));
+            changes.Write(OfficeService.Leave(standing.Member, standing.Node, target, now), new CardsFollow(standing.Member, target, now));
             if (relation == Relation.Registered)
             {
                 changes.Must($"""

@@ -37,9 +37,11 @@ public sealed class OfficeRoutes : IRoutes
         var now = clock.Now();
         Role[] may = [.. Enum.GetValues<Role>().Where(role => OfficeRules.Has(place.Node.Kind, role) && Rights.AskAppoint(place.Actor, role, place.Node.Kind, place.Node.Path) is null)];
         var files = Rights.AskPersonnel(place.Actor, place.Node.Path) is null;
+        var reach = OfficeRules.Reach(place.Actor, place.Node.Path);
         return Answers.Ok(new OfficesView(
             id, place.Node.Name, place.Node.Kind, may, Array.FindAll(may, role => Rights.IsElected(role, place.Node.Kind)),
-            [.. (await offices.Running(id, now, cancellation)).Select(line => files ? line : line with { Reason = null })], files ? await offices.Past(id, now, cancellation) : []));
+            [.. (await offices.Running(id, now, cancellation)).Select(line => files ? line : line with { Reason = null })],
+            files ? await offices.Past(id, now, cancellation) : [], reach == place.Node.Path ? null : reach.Split('/')[^2]));
     }
 
     private static async Task<Answer<DueOfficesView>> Due(Acting by, OfficeService offices, TimeProvider clock, CancellationToken cancellation)
@@ -63,7 +65,10 @@ public sealed class OfficeRoutes : IRoutes
 /// <summary>The posts of a node. <paramref name="May"/>: roles to which the caller may appoint here.</summary>
 /// <param name="NeedReason">Those of them that are normally elected.</param>
 /// <param name="Past">The last posts that are over; only for who keeps the node's files.</param>
-public sealed record OfficesView(string Node, string Name, NodeKind Kind, Role[] May, Role[] NeedReason, IReadOnlyList<OfficeLine> Running, IReadOnlyList<OfficeLine> Past);
+/// <param name="SendsFrom">The node above from whose whole subtree the caller may send somebody in.</param>
+public sealed record OfficesView(
+    string Node, string Name, NodeKind Kind, Role[] May, Role[] NeedReason, IReadOnlyList<OfficeLine> Running,
+    IReadOnlyList<OfficeLine> Past, string? SendsFrom);
 
 /// <summary>Terms that end within 90 days, the first first.</summary>
 public sealed record DueOfficesView(OfficeLine[] Lines);

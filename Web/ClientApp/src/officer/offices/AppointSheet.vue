@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import NoteField from '@/member/elections/NoteField.vue'
 import { appoint, type MemberLine, type Offices } from '@/member/rights/api'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -14,6 +14,8 @@ const { t, term } = useFormat()
 const role = ref(props.offices.may[0])
 const years = ref(3)
 const reason = ref('')
+const sendsIn = ref(false)
+const from = computed(() => (sendsIn.value && props.offices.sendsFrom) || props.offices.node)
 const person = shallowRef<MemberLine>()
 
 async function submit(requestId: string) {
@@ -45,7 +47,14 @@ async function submit(requestId: string) {
         <option v-for="it in offices.may" :key="it" :value="it">{{ term('role', it) }}</option>
       </select>
     </div>
-    <PersonPicker v-model="person" :node="offices.node" />
+    <div v-if="offices.sendsFrom" class="choices" role="group" :aria-label="t('offices.person')">
+      <label v-for="it in [false, true]" :key="`${it}`" class="choice">
+        <input v-model="sendsIn" type="radio" name="from" :value="it" :data-testid="`appoint-sent-${it}`" />
+        <span>{{ t(it ? 'offices.sendIn' : 'offices.fromHere') }}</span>
+      </label>
+    </div>
+    <p v-if="sendsIn" class="small quiet">{{ t('offices.sendInLine') }}</p>
+    <PersonPicker :key="from" v-model="person" :node="from" />
     <div class="choices" role="group" :aria-label="t('offices.term')">
       <label v-for="it in TERMS" :key="it" class="choice">
         <input v-model="years" type="radio" name="years" :value="it" :data-testid="`appoint-years-${it}`" />

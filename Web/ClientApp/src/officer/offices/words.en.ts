@@ -3,6 +3,9 @@ import type zh from './words.zh'
 const words: typeof zh = {
   title: 'Offices and terms',
   node: 'Organisation',
+  fromHere: 'From this organisation',
+  sendIn: 'Send somebody in',
+  sendInLine: 'They stay a member of their own branch, and get no vote in this one’s members’ meeting.',
   running: 'In office',
   none: 'No office is on record yet.',
   appoint: 'Appoint',

@@ -1,6 +1,9 @@
 export default {
   title: '职务与任期',
   node: '组织',
+  fromHere: '本组织的人',
+  sendIn: '从其他组织选派',
+  sendInLine: '选派的人组织关系不变，在这里的党员大会上没有表决权。',
   running: '现任',
   none: '还没有登记任何职务。',
   appoint: '任命',
