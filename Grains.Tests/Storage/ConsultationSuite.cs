@@ -119,6 +119,8 @@ public abstract class ConsultationSuite(DatabaseFixture fixture) : IAsyncLifetim
     {
         var branch = await _scene.NodeAsync();
         var (one, two, officer) = (await _scene.MemberAsync(branch), await _scene.MemberAsync(branch), await _scene.MemberAsync(branch));
+        await fixture.Database.Execute(
+            $"insert into office (member, node, role, since) values ({officer.Id}, {branch.Id}, 'Secretary', 0)");
         var answered = await PutAsync(branch, one, new() { State = ConsultationState.Taken, Officer = officer.Id, OfficerName = "书记", FirstReplyAt = Scene.Noon });
         var late = await PutAsync(branch, one, new() { State = ConsultationState.Waiting, WaitingSince = Scene.Noon.AddHours(2) });
         var early = await PutAsync(branch, two, new() { State = ConsultationState.Taken, Officer = officer.Id, OfficerName = "书记", WaitingSince = Scene.Noon.AddHours(1) });

@@ -15,7 +15,7 @@ public sealed partial class CaseFile
 
     /// <summary>The root has nothing above it but its secretary.</summary>
     internal IEnumerable<CaseOfficer> OfficersAbove => Row.Above is not { } above ? []
-        : _lines.At(above).Where(it => (it.Role == Role.Secretary || (above != Row.Node && Terms.Roles.Contains(it.Role))) && !IsInvolved(it));
+        : _lines.At(above).Where(it => (it.Role == Role.Secretary || (above != Row.Node && Terms.Roles.Contains(it.Role))) && MayRead(it));
 
     /// <summary>Null: the caller may act for the desk. Nobody else has the case, or it came up to the caller from the one who does.</summary>
     public Refusal? AskHandle() => !AtDesk ? Rulebook.CaseDeskOnly
@@ -68,7 +68,18 @@ public sealed partial class CaseFile
     /// <summary>The nodes above the desk. The root stands in for its own level above.</summary>
     private string[] LineAbove() => _lines.From(Row.Node) is [_, _, ..] line ? line[1..] : [Row.Node];
 
-    private IEnumerable<CaseOfficer> DeskAt(string node) => _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && !IsInvolved(it));
+    private IEnumerable<CaseOfficer> DeskAt(string node) => _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && MayRead(it));
+
+    private bool MayRead(CaseOfficer officer) => !IsInvolved(officer) && (Row.Kind == CaseKind.Suggestion
+        || _lines.Access.TrustsOfficer(Id, Row.FiledAt, officer.Member, officer.Node, issuer => SitsAt(officer.Node, issuer)));
+
+    /// <summary>Somebody can be made a party before they first sign in. A suggestion is made in the open.</summary>
+    private bool IsTrustedParty => By.Actor is not { Member: var member } || Row.Kind == CaseKind.Suggestion
+        || (member != Row.Filer && !_lines.Access.IsReset(member))
+        || _lines.Access.TrustsParty(Id, Row.FiledAt, member, issuer => !Terms.Confides && SitsAt(Row.Node, issuer));
+
+    private bool SitsAt(string node, string member) =>
+        _lines.At(node).Any(it => it.Member == member && Terms.Roles.Contains(it.Role) && !IsInvolved(it));
 
     /// <summary>As <see cref="CaseDesk.Involves"/> says it in SQL.</summary>
     private bool IsInvolved(CaseOfficer officer) => _parties.Exists(it => it.Member == officer.Member) || Names(officer);

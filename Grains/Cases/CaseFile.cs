@@ -51,7 +51,7 @@ public sealed partial class CaseFile
     /// <summary>Those who lose sight of the case by a step are told too.</summary>
     internal IReadOnlyList<CaseOfficer> OfficersBefore { get; }
 
-    internal bool IsVisible => By == CaseCaller.Hub || Me is not null || AtDesk;
+    internal bool IsVisible => By == CaseCaller.Hub || (Me is not null && IsTrustedParty) || AtDesk;
 
     /// <summary>Cleaned as in rooms; null where it is too long, or empty although it is needed.</summary>
     public static string? Clean(string? typed, bool needed = true, int most = TextMost) =>

@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Accounts;
 using Grains.Offices;
 using Grains.Rules;
 using Grains.Text;
@@ -11,11 +12,17 @@ namespace Grains.Cases;
 public sealed record CaseOfficer(string Member, string Name, string Node, Role Role, DateTimeOffset Since);
 
 /// <summary>The nodes that some cases lie at, all above them, and who holds a post there now.</summary>
-internal sealed class CaseLines(Dictionary<string, (string Id, string Name, string Path)> nodes, ILookup<string, CaseOfficer> officers, ILookup<string, Role> everHeld)
+internal sealed class CaseLines(
+    Dictionary<string, (string Id, string Name, string Path)> nodes, ILookup<string, CaseOfficer> officers,
+    ILookup<string, Role> everHeld, ThreadAccess access)
 {
     private readonly Dictionary<string, string[]> _called = [];
 
-    public static async Task<CaseLines> Read(HubDatabase database, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>Of those officers and the caller.</summary>
+    public ThreadAccess Access => access;
+
+    public static async Task<CaseLines> Read(
+        HubDatabase database, CaseCaller by, string[] cases, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
     {
         var paths = await database.Query<string>($"select path from node where id in {desks.Distinct().ToArray()}", cancellation);
         string[] ids = [.. paths.SelectMany(KeeperLine.Of).Distinct()];
@@ -26,8 +33,11 @@ internal sealed class CaseLines(Dictionary<string, (string Id, string Name, stri
             """, cancellation);
         var everHeld = await database.Query<(string Member, Role Role)>(
             $"select distinct member, role from office where member in {officers.Select(static it => it.Member).Distinct().ToArray()}", cancellation);
+        var people = officers.Select(static it => it.Member).Append(by.Actor?.Member ?? "");
         return new CaseLines(
-            nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node), everHeld.ToLookup(static it => it.Member, static it => it.Role));
+            nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node),
+            everHeld.ToLookup(static it => it.Member, static it => it.Role),
+            await ThreadAccess.Read(database, cases, people, cancellation));
     }
 
     /// <summary>What a text may call the officer. Posts that have ended count, or giving one up would open the case to its holder.</summary>

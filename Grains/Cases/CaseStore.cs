@@ -37,7 +37,8 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
         var answers = (!threads ? [] : await database.Query<CaseAnswer>($"""
             select file, version, at, outcome, findings, decision, rule, remedy, officer, officer_name, node_name from case_answer where file in {ids} order by file, version
             """, cancellation)).ToLookup(static it => it.File);
-        var lines = await CaseLines.Read(database, rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }), now, cancellation);
+        var lines = await CaseLines.Read(
+            database, by, ids, rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }), now, cancellation);
         List<CaseFile> files =
         [
             .. ids.Where(rows.ContainsKey)
@@ -59,7 +60,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
     internal async Task<CaseFile?> Draft(CaseCaller by, NewCase filing, DateTimeOffset now, CancellationToken cancellation)
     {
         var filer = filing.Parties.FirstOrDefault(it => it.Role == PartyRole.Owner && it.Member == by.Actor?.Member)?.Member ?? "";
-        var lines = await CaseLines.Read(database, [filing.Node], now, cancellation);
+        var lines = await CaseLines.Read(database, by, [], [filing.Node], now, cancellation);
         var naming = string.Join(' ', [Folded.Of(filing.Subject), Appellation.Naming(filing.Text), Folded.Of(filing.Names), .. lines.NamedByPost(filing.Names, filing.Node)]);
         var row = new CaseRow(
             Ids.New(CaseRow.Prefix), filing.Kind, filing.Subject, filer, naming, filing.Node, Above: null, Officer: null, TakenAt: null,

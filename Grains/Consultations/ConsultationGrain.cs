@@ -91,8 +91,8 @@ internal sealed partial class ConsultationGrain(
             return new ConsultationAnswer(null, 0, now, thread.Brief(moved));
         }
 
-        var officers = await consultations.Officers(thread.Row.Node, now);
-        return await Commit(thread, officers, moved, new ConsultationRules(thread, officers, moved, now).Begin(ask), now);
+        var parties = await consultations.Parties(thread.Row, now);
+        return await Commit(thread, parties, moved, new ConsultationRules(thread, parties.Officers, moved, now).Begin(ask), now);
     }
 
     public async Task<ConsultationAnswer> Submit(ConsultationCommand command)
@@ -103,13 +103,14 @@ internal sealed partial class ConsultationGrain(
         }
 
         var now = clock.Now();
-        var officers = await consultations.Officers(thread.Row.Node, now);
+        var parties = await consultations.Parties(thread.Row, now);
         var asker = command.By.Member == thread.Row.Member ? command.By : await organisation.Actor(thread.Row.Member, CancellationToken.None);
         var moved = asker is null || IsMoved(asker);
-        var (refusal, seq) = new ConsultationRules(thread, officers, moved, now).Decide(command);
+        var (refusal, seq) = new ConsultationRules(thread, parties.Officers, moved, now).Decide(command);
         refusal ??= command is ChooseAfterWait choice ? await Choose(thread, choice, now) : null;
         // What the member chooses is nothing that the desk is told of.
-        return refusal is null ? await Commit(thread, command is ChooseAfterWait ? [] : officers, moved, seq, now) : new ConsultationAnswer(refusal);
+        var told = command is ChooseAfterWait ? parties with { Officers = [] } : parties;
+        return refusal is null ? await Commit(thread, told, moved, seq, now) : new ConsultationAnswer(refusal);
     }
 
     public async Task<bool> Tick()
@@ -120,15 +121,15 @@ internal sealed partial class ConsultationGrain(
         }
 
         var (now, it) = (clock.Now(), thread.Row);
-        var officers = await consultations.Officers(it.Node, now);
+        var parties = await consultations.Parties(it, now);
         var moved = await organisation.Actor(it.Member, CancellationToken.None) is not { } asker || IsMoved(asker);
         if (!moved && it.WaitingSince is { } since)
         {
-            DeskOfficer[] desk = [.. officers.Where(officer => officer.Member != it.Member)];
+            var desk = parties.Officers;
             WaitOf(thread).Tick(desk, it.Stage == WaitStage.Begun ? await duty.OnDuty(it.Node, desk, since) : null, now);
         }
 
-        return (await Commit(thread, officers, moved, 0, now)).Refusal is null;
+        return (await Commit(thread, parties, moved, 0, now)).Refusal is null;
     }
 
     /// <summary>The question above is opened first. Where this one's commit then fails, the next try finds that question.</summary>
@@ -207,7 +208,7 @@ internal sealed partial class ConsultationGrain(
     }
 
     private async Task<ConsultationAnswer> Commit(
-        ConsultationThread thread, IReadOnlyList<DeskOfficer> officers, bool moved, long seq, DateTimeOffset now)
+        ConsultationThread thread, ConsultationParties parties, bool moved, long seq, DateTimeOffset now)
     {
         thread.Change(thread.Row with { WakesAt = moved ? null : WaitOf(thread).WakesAt });
         if (thread.IsChanged)
@@ -228,16 +229,17 @@ internal sealed partial class ConsultationGrain(
             }
 
             thread.Committed();
-            Tell(push, moved ? [] : officers);
+            Tell(push, moved ? parties with { Officers = [] } : parties);
         }
 
         return new ConsultationAnswer(null, seq, now, thread.Brief(moved));
     }
 
     // Not awaited: who misses it sees by the head that something is missing, and reads it.
-    private void Tell(ConsultationPush push, IReadOnlyList<DeskOfficer> officers)
+    private void Tell(ConsultationPush push, ConsultationParties parties)
     {
-        foreach (var party in officers.Select(static o => o.Member).Append(push.Consultation.Member).Distinct())
+        var officers = parties.Officers.Select(static o => o.Member);
+        foreach (var party in parties.MemberReads ? officers.Append(push.Consultation.Member) : officers)
         {
             GrainFactory.Tell(party, new MemberPush(Consultation: push));
         }

@@ -1,5 +1,6 @@
 using Dapper;
 using Grains.Desks;
+using Grains.Dues;
 using Grains.Rules;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -12,6 +13,10 @@ public sealed record DeskOfficer(string Member, string Name, Role Role)
 {
     public bool? Online { get; init; }
 }
+
+/// <summary>The people of one consultation. Neither list has the member who asked.</summary>
+/// <param name="Newcomers">Officers of the desk who read it only if the member agrees.</param>
+public sealed record ConsultationParties(bool MemberReads, DeskOfficer[] Officers, DeskOfficer[] Newcomers);
 
 /// <summary>The node that answers.</summary>
 [method: ExplicitConstructor]
@@ -117,31 +122,45 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
         (await Read($"where id = {id} and head > 0", cancellation)) is [var it] ? it : null;
 
     /// <summary>
-    /// The consultation as the member who asked and the committee of the desk see it. For everyone else, those above and
+    /// The consultation as the member who asked and its readers at the desk see it. For everyone else, those above and
     /// those who run the hub among them, it does not exist.
     /// </summary>
     public async Task<Consultation?> Open(Actor reader, string id, CancellationToken cancellation) =>
-        await Find(id, cancellation) is { } it && (it.Member == reader.Member || Rights.AskDesk(reader, it.Node) is null) ? it.For(reader.Member) : null;
+        await Find(id, cancellation) is { } it && (it.Member == reader.Member || Rights.AskDesk(reader, it.Node) is null)
+            ? (await ReadBy(reader.Member, [it], cancellation)).FirstOrDefault() : null;
+
+    /// <summary>Who reads it at this moment, and who of its desk does not.</summary>
+    public async Task<ConsultationParties> Parties(Consultation it, DateTimeOffset now, CancellationToken cancellation = default)
+    {
+        var readers = await ConsultationReaders.Read(database, [it], cancellation);
+        var desk = (await Officers(it.Node, now, cancellation))
+            .Where(officer => officer.Member != it.Member).ToLookup(officer => readers.Reads(it, officer.Member));
+        return new ConsultationParties(readers.Reads(it, it.Member), [.. desk[true]], [.. desk[false]]);
+    }
 
     /// <summary>The member's own, newest first.</summary>
-    public async Task<Consultation[]> OfMember(string member, CancellationToken cancellation = default) =>
-        [.. (await Read($"where member = {member} and head > 0 order by opened_at desc, id limit {Most}", cancellation)).Select(it => it.For(member))];
+    public async Task<Consultation[]> OfMember(string member, CancellationToken cancellation = default) => await ReadBy(
+        member, await Read($"where member = {member} and head > 0 order by opened_at desc, id limit {Most}", cancellation), cancellation);
+
+    /// <summary>Whether earlier threads may be withheld. It does not tell whether there are any.</summary>
+    public async Task<bool> IsLocked(string member, CancellationToken cancellation) => await database.First<long>($"""
+        select count(*) from dues_request r join member m on m.id = r.member join credential c on c.member = r.member
+        where r.member = {member} and {DuesLock.Locks} and {DuesLock.IsReset}
+        """, cancellation) > 0;
 
     /// <summary>
     /// What the desks of these nodes have in hand: who has waited longest first, then what is answered, the latest question
     /// first. Or what they have closed. The officer's own questions are left out.
     /// </summary>
     public async Task<Consultation[]> OfDesk(string[] nodes, string officer, bool closed, CancellationToken cancellation = default) =>
-    [
-        .. (closed
+        await ReadBy(officer, closed
             ? await Read($"""
                 where node in {nodes} and member <> {officer} and state = 'Closed' and head > 0 order by closed_at desc, id limit {Most}
                 """, cancellation)
             : await Read($"""
                 where node in {nodes} and member <> {officer} and state <> 'Closed' and head > 0
                 order by case when waiting_since is null then 1 else 0 end, waiting_since, opened_at desc, id limit {Most}
-                """, cancellation)).Select(it => it.For(officer)),
-    ];
+                """, cancellation), cancellation);
 
     /// <summary>Those that wait since a moment between these two, the second included. Who has moved on waits no more.</summary>
     internal async Task<IEnumerable<Consultation>> Waiting(DateTimeOffset after, DateTimeOffset until, CancellationToken cancellation) =>
@@ -170,6 +189,17 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
             waiting.Count, waiting.Count(w => now - w.Moment() > limit));
 
         long? Rank(int percent) => waits.Length == 0 ? null : (long)waits[(((waits.Length * percent) + 99) / 100) - 1].TotalSeconds;
+    }
+
+    private async Task<Consultation[]> ReadBy(string reader, Consultation[] threads, CancellationToken cancellation)
+    {
+        if (threads is [])
+        {
+            return [];
+        }
+
+        var readers = await ConsultationReaders.Read(database, threads, cancellation);
+        return [.. threads.Where(it => readers.Reads(it, reader)).Select(it => it.For(reader))];
     }
 
     private async Task<Consultation[]> Read(Sql which, CancellationToken cancellation)

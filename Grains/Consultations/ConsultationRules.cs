@@ -5,7 +5,7 @@ using Grains.Text;
 namespace Grains.Consultations;
 
 /// <summary>Decides commands: who may, what comes of it. Pure but for the thread it changes.</summary>
-/// <param name="desk">The officers of the desk as they are now.</param>
+/// <param name="desk">The officers of the desk who read it now.</param>
 internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList<DeskOfficer> desk, bool moved, DateTimeOffset now)
 {
     private Consultation It => thread.Row;
@@ -17,9 +17,9 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     {
         var by = command.By;
         var mine = by.Member == It.Member;
-        if (!mine && Rights.AskDesk(by, It.Node) is { } stranger)
+        if (!mine && !desk.Any(officer => officer.Member == by.Member))
         {
-            return (stranger, 0);
+            return (Rulebook.NotFound, 0);
         }
 
         if (command is MarkRead read)
@@ -168,5 +168,6 @@ public static class ConsultationActions
     public const string Close = "consultation.close";
     public const string HandOver = "consultation.hand-over";
     public const string Reopen = "consultation.reopen";
+    public const string Share = "consultation.share";
     public const string Take = "consultation.take";
 }

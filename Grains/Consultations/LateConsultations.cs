@@ -26,7 +26,7 @@ public sealed class LateConsultations(HubDatabase database, ConsultationQueries 
         var limit = options.Value.FirstReplyLimit;
         foreach (var it in await consultations.Waiting((_until ?? now - Back) - limit, now - limit, cancellation))
         {
-            var officers = (await consultations.Officers(it.Node, now, cancellation)).Where(officer => officer.Member != it.Member).ToList();
+            var officers = (await consultations.Parties(it, now, cancellation)).Officers.ToList();
             if ((officers.Find(officer => officer.Member == it.Officer) ?? officers.FirstOrDefault()) is not { } charge)
             {
                 continue;

@@ -49,10 +49,15 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
     {
         var old = await Find(member);
         var kept = old is null || anew ? null : ByRecovery(old, proof ?? "") ?? ByPassphrase(old, proof ?? "");
-        // An officer who has reset this account could otherwise put their own key in the reader's place.
-        if (old is not null && kept is null && (!anew || await DuesLock.IsOn(database, member)))
+        if (old is not null && kept is null && !anew)
         {
-            return (anew ? Rulebook.DisclosureUnconfirmed : Rulebook.DisclosurePassphrase, null);
+            return (Rulebook.DisclosurePassphrase, null);
+        }
+
+        // An officer who has made or reset this account could otherwise put their own key in the reader's place.
+        if (kept is null && await DuesLock.IsOn(database, member))
+        {
+            return (Rulebook.DisclosureUnconfirmed, null);
         }
 
         using var pair = kept is null ? Seals.NewPair() : Import(kept);

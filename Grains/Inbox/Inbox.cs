@@ -154,7 +154,8 @@ public sealed class InboxService(CommandRunner commands, HubDatabase database, T
             await database.Query<Attempt>(
                 $"""
                 select r.at, r.channel, r.outcome, max(r.times) as times, max(coalesce(g.topic, q.subject, t.title, n.name, s.title, case when f.member = r.member then f.target_name end, '')) as about from reach r
-                left join gathering g on g.id = r.place left join consultation q on q.id = r.place
+                left join gathering g on g.id = r.place
+                left join consultation q on q.id = r.place and {Accounts.ThreadAccess.IsInSameHands(member, $"q.opened_at")}
                 left join study_item i on i.id = r.place left join study_text t on t.item = i.id and t.version = i.version
                 left join chat c on c.id = r.place left join node n on n.id = c.node left join transfer f on f.id = r.place left join census s on s.id = r.place
                 where r.member = {member} group by r.at, r.channel, r.outcome order by r.at desc, r.channel limit {Paging.Most}

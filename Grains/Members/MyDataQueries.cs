@@ -228,6 +228,11 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             select id, node_name as organisation, topic, subject, opened_at, state, first_reply_at, closed_at, helped
             from consultation where member = @Member order by opened_at
             """),
+        new("threadReaders", "获准查看咨询的人", ["thread_reader"], """
+            select r.thread as consultation, m.name as officer
+            from consultation c join thread_reader r on r.thread = c.id join member m on m.id = r.member
+            where c.member = @Member and r.member <> c.member order by c.opened_at, m.name
+            """),
         new("consultationEntries", "咨询往来", ["consultation_entry"], """
             select e.consultation, e.seq, e.kind, e.at, case when e.author = c.member then 'me' else 'organisation' end as side,
                 case when e.author = c.member then e.body else '' end as body
@@ -458,6 +463,8 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
         MyDataPart part, string member, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         var locked = part.Key.Contains("dues", StringComparison.OrdinalIgnoreCase) && await DuesLock.IsOn(database, member);
+        locked |= part.Key is "consultations" or "consultationEntries" or "threadReaders" or "cases" or "caseTexts" or "caseAnswers"
+            && await Accounts.ThreadAccess.WithholdsAny(database, member);
         using var lease = await database.ReadAsync(cancellation);
         await using var reader = await lease.Connection.ExecuteReaderAsync(
             new CommandDefinition(part.Sql, new { Member = member }, cancellationToken: cancellation));

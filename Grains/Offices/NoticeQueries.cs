@@ -99,6 +99,7 @@ public sealed class NoticeQueries(HubDatabase database) : IFeature
                     when i.urgency = {Urgency.Meeting} then case when g.state = 'Planned' then g.topic end
                     when m.seq is null then coalesce(
                         (select q.subject from consultation q where q.id = i.place and q.waiting_since is not null
+                            and {ThreadAccess.IsInSameHands(member, $"q.opened_at")}
                             and (q.member <> i.member or (q.stage = 'Overdue' and i.at > q.waiting_since))),
                         (select '' from case_file c where c.id = i.place),
                         (select f.target_name from transfer f where f.id = i.place and f.member = i.member),

@@ -84,7 +84,7 @@ public sealed class ConsultationTests(TalkativeHub hub)
         using var member = await hub.SignInAsync(Tenant.OffRoster);
         var bytes = Pictures.Png(40, 30);
         var upload = Pictures.Upload("", bytes);
-        upload.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
+        upload.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
         var media = (await member.SendAsync(upload)).Expect(HttpStatusCode.Created).Json.GetProperty("media").GetString()!;
         var picture = $$$""","picture":{"media":"{{{media}}}","width":40,"height":30}""";
         (await member.PostAsync("/api/consultations", Questions.Body(id, extra: picture))).Expect(HttpStatusCode.Created);
@@ -102,7 +102,7 @@ public sealed class ConsultationTests(TalkativeHub hub)
 
         using var stranger = await hub.SignInAsync(Tenant.Member);
         var push = Pictures.Upload("", bytes);
-        push.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
+        push.RequestUri = new Uri($"/api/media?consultation={id}&draft=true", UriKind.Relative);
         (await stranger.SendAsync(push)).Expect(HttpStatusCode.NotFound);
         var own = await hub.AskAsync();
         (await stranger.PostAsync($"/api/consultations/{own}/messages", $$"""{"clientId":"c-5","text":""{{picture}}}"""))
@@ -128,6 +128,19 @@ public sealed class ConsultationTests(TalkativeHub hub)
         Assert.Contains((Tenant.Officer.Id, "consultation.take"), await Audit.OfAsync(hub, id));
         Assert.Empty(await Audit.HoldingAsync(hub, Secret));
         Assert.DoesNotContain(Secret, hub.Logs.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_upload_to_a_consultation_that_does_not_exist_is_refused()
+    {
+        using var member = await hub.SignInAsync(Tenant.Member);
+        var own = await hub.AskAsync();
+        foreach (var (id, status) in new[] { (Questions.NewId(), HttpStatusCode.NotFound), (own, HttpStatusCode.Created) })
+        {
+            var upload = Pictures.Upload("", Pictures.Png(40, 30));
+            upload.RequestUri = new Uri($"/api/media?consultation={id}", UriKind.Relative);
+            (await member.SendAsync(upload)).Expect(status);
+        }
     }
 
     [Fact]

@@ -41,6 +41,8 @@ public sealed class ConsultationRoutes : IRoutes
         api.MapPost("/consultations/{id}/read", ([AsParameters] ConsultationCall on, MarkRead asked) => on.Do(asked with { By = on.By }));
         api.MapPost("/consultations/{id}/choice", ([AsParameters] ConsultationCall on, ChooseAfterWait asked) => on.Do(asked with { By = on.By }));
         api.MapPost("/consultations/{id}/refer", ([AsParameters] ConsultationCall on) => on.Do(new ReferToServices(on.By)));
+        api.MapPost("/consultations/{id}/readers", async (string id, ShareConsultation asked, Acting by, ConsultationSharing sharing) =>
+            Answers.Done(await sharing.Share(by, id, asked)));
         api.MapGet("/nodes/{id}/consultations", Figures);
 
         api.MapGet("/desk-duty", async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
@@ -68,7 +70,8 @@ public sealed class ConsultationRoutes : IRoutes
         }
 
         var entries = await consultations.Entries(id, Math.Max(0, it.Head - Latest), Latest, cancellation);
-        var officers = (await consultations.Officers(it.Node, clock.Now(), cancellation)).Where(o => o.Member != it.Member);
+        var parties = await consultations.Parties(it, clock.Now(), cancellation);
+        var officers = parties.Officers.AsEnumerable();
         if (it.As == ConsultationSide.Officer)
         {
             var online = await grains.GetGrain<IBranchGrain>(it.Node).Online();
@@ -76,7 +79,9 @@ public sealed class ConsultationRoutes : IRoutes
         }
 
         var above = it.As == ConsultationSide.Member ? await consultations.DeskAbove(it, clock.Now(), cancellation) : null;
-        return new ConsultationPageView(it, Limit(options), [.. officers], ConsultationEntryView.Of(entries), await own.View(above, it.Member, cancellation));
+        return new ConsultationPageView(
+            it, Limit(options), [.. officers], ConsultationEntryView.Of(entries), await own.View(above, it.Member, cancellation),
+            it.As == ConsultationSide.Member ? parties.Newcomers : null);
     }
 
     private static async Task<Answer<ConsultationLogView>> Log(
@@ -136,7 +141,7 @@ public sealed class OwnConsultations(ConsultationQueries consultations, IOptions
 {
     public async Task<OwnConsultationsView> Read(string member, CancellationToken cancellation) => new(
         await View(await consultations.Desk(member, clock.Now(), cancellation), member, cancellation), ConsultationRoutes.Limit(options),
-        await consultations.OfMember(member, cancellation));
+        await consultations.OfMember(member, cancellation), await consultations.IsLocked(member, cancellation) ? true : null);
 
     internal async Task<DeskView?> View(Desk? desk, string member, CancellationToken cancellation) => desk is null ? null
         : new DeskView(desk.Node, desk.NodeName, [.. (await consultations.Officers(desk.Node, clock.Now(), cancellation)).Where(o => o.Member != member)]);
@@ -180,7 +185,8 @@ public sealed record ConsultationPushView(Consultation Consultation, Consultatio
 public sealed record DeskView(string Node, string NodeName, DeskOfficer[] Officers);
 
 /// <summary>The member's own consultations, newest first; without a desk nobody can be asked.</summary>
-public sealed record OwnConsultationsView(DeskView? Desk, long LimitSeconds, Consultation[] Consultations);
+/// <param name="Locked">After an officer's new code: earlier ones may be left out until another officer confirms the member.</param>
+public sealed record OwnConsultationsView(DeskView? Desk, long LimitSeconds, Consultation[] Consultations, bool? Locked);
 
 /// <summary>An officer's waiting list, longest wait first, or what is closed.</summary>
 /// <param name="LateBelow">How many questions at desks below have waited beyond the limit.</param>
@@ -188,6 +194,9 @@ public sealed record DeskConsultationsView(long LimitSeconds, Consultation[] Con
 
 /// <summary>One consultation with its latest entries.</summary>
 /// <param name="Above">For the member: whom they can also ask once the limit has passed.</param>
-public sealed record ConsultationPageView(Consultation Consultation, long LimitSeconds, DeskOfficer[] Officers, ConsultationEntryView[] Entries, DeskView? Above);
+/// <param name="Newcomers">For the member: officers of the desk who read it only if the member agrees.</param>
+public sealed record ConsultationPageView(
+    Consultation Consultation, long LimitSeconds, DeskOfficer[] Officers, ConsultationEntryView[] Entries, DeskView? Above,
+    DeskOfficer[]? Newcomers);
 
 public sealed record ConsultationLogView(ConsultationEntryView[] Entries, long Head);

@@ -32,7 +32,8 @@ public sealed class MediaRoutes : IRoutes
     }
 
     private static async Task<IResult> Upload(
-        HttpContext context, PictureGate gate, UploadAllowance allowance, Spool spools, MediaStore media, string? gathering, string? consultation, string? transfer, CancellationToken cancellation)
+        HttpContext context, PictureGate gate, UploadAllowance allowance, Spool spools, MediaStore media,
+        string? gathering, string? consultation, string? transfer, bool? draft, CancellationToken cancellation)
     {
         var member = context.User.Member();
         if (new[] { gathering, consultation, transfer }.Count(static place => place is { Length: > 0 }) != 1)
@@ -45,7 +46,7 @@ public sealed class MediaRoutes : IRoutes
             ? await gate.AskUploadAsync(gathering, member, cancellation)
             : transfer is { Length: > 0 }
                 ? await gate.AskTransferUploadAsync(transfer, member, cancellation)
-                : await gate.AskConsultUploadAsync(consultation!, member, cancellation)) is { } refusal)
+                : await gate.AskConsultUploadAsync(consultation!, member, draft == true, cancellation)) is { } refusal)
         {
             return Answers.Refused(refusal);
         }

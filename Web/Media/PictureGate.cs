@@ -73,15 +73,22 @@ public sealed class PictureGate(
         await media.FindAsync(file, cancellation) is { Purpose: MediaPurpose.File } row && row.Owner == member && row.Gathering == chat
         && !await log.IsHidden(chat, member, row.Id, cancellation) ? new FileRef(row.Id, row.Name ?? "", row.Bytes) : null;
 
-    /// <summary>
-    /// Null: the member is a party, or there is no such consultation yet: its first message may carry a picture, which
-    /// has to be uploaded before.
-    /// </summary>
-    public async Task<Refusal?> AskConsultUploadAsync(string consultation, string member, CancellationToken cancellation) =>
-        !Shape.Id(consultation) || !consultation.StartsWith("q-", StringComparison.Ordinal) ? Rulebook.NotFound
-        : await consultations.Find(consultation, cancellation) is not null && !await IsPartyAsync(consultation, member, cancellation)
-            ? Rulebook.NotFound
-            : null;
+    /// <summary>Null: the member is a party, or says that they are about to open it and has a desk to ask.</summary>
+    /// <param name="draft">The picture may be for the first message, which needs it before the consultation exists.</param>
+    public async Task<Refusal?> AskConsultUploadAsync(string consultation, string member, bool draft, CancellationToken cancellation)
+    {
+        if (!Shape.Id(consultation) || !consultation.StartsWith("q-", StringComparison.Ordinal))
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (draft && await consultations.Find(consultation, cancellation) is null)
+        {
+            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null ? Rulebook.ConsultationNoDesk : null;
+        }
+
+        return await IsPartyAsync(consultation, member, cancellation) ? null : Rulebook.NotFound;
+    }
 
     /// <summary>Null: the picture is the member's own, uploaded for this consultation, and of the size it claims.</summary>
     public async Task<Refusal?> AskConsultAsync(string consultation, string member, PictureRef picture, CancellationToken cancellation) =>

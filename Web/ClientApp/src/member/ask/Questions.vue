@@ -55,6 +55,7 @@ onMounted(lists.load)
       <AskForm v-else @cancel="asking = false" />
       <section class="card stack">
         <h2>{{ t('ask.mine') }}</h2>
+        <p v-if="own.locked" class="small quiet" data-testid="ask-locked">{{ t('ask.locked') }}</p>
         <p v-if="!own.consultations.length" class="quiet">{{ t('ask.none') }}</p>
         <ul class="list">
           <WaitingRow

@@ -11,6 +11,7 @@ import OutboxRow from '@/member/room/OutboxRow.vue'
 import PictureView from '@/member/room/PictureView.vue'
 import { useSession } from '@/shared/stores/session'
 import EntryRow from './EntryRow.vue'
+import Newcomers from './Newcomers.vue'
 import StateTag from './StateTag.vue'
 import ThreadActions from './ThreadActions.vue'
 import { useThread } from './useThread'
@@ -19,7 +20,7 @@ const props = defineProps<{ id: string }>()
 const { t } = useFormat()
 const me = useSession().me?.member
 const thread = useThread(props.id)
-const { consultation: item, entries, outgoing, refusal, hasOlder, limitSeconds } = thread
+const { consultation: item, entries, outgoing, refusal, hasOlder, limitSeconds, newcomers } = thread
 const box = ref<HTMLElement>()
 const viewing = ref<{ picture: Picture; by: string }>()
 const mayWrite = computed(
@@ -86,6 +87,7 @@ watch(
             @view="viewing = { picture: it.pic!, by: it.name }"
           />
           <OutboxRow v-for="it in outgoing" :key="it.clientId" :item="it" class="pending" />
+          <Newcomers v-if="!item.moved" :id="id" :officers="newcomers" @shared="thread.load" />
         </div>
       </div>
       <footer class="stack">

@@ -16,6 +16,7 @@ export function useThread(id: string) {
   const lists = useConsultations()
   const consultation = shallowRef<Consultation>()
   const officers = shallowRef<DeskOfficer[]>([])
+  const newcomers = shallowRef<DeskOfficer[]>([])
   const above = shallowRef<DeskView>()
   const limitSeconds = ref(0)
   const refusal = ref<Refusal>()
@@ -27,6 +28,7 @@ export function useThread(id: string) {
     try {
       const page = await readConsultation(id)
       officers.value = page.officers
+      newcomers.value = page.newcomers ?? []
       above.value = page.above
       limitSeconds.value = page.limitSeconds
       log.value.reset(page.entries)
@@ -122,6 +124,7 @@ export function useThread(id: string) {
   return {
     consultation,
     officers,
+    newcomers,
     above,
     limitSeconds,
     refusal,

@@ -5,6 +5,14 @@ const words: typeof zh = {
   lead: 'Only you and the committee of {node} can see it. Ask at any hour.',
   noDesk: 'Your organisation has no committee on record yet, so there is nobody to ask.',
   who: 'Who answers',
+  locked:
+    'An officer has seen your sign-in code. Earlier questions and cases may stay hidden until another one confirms that it’s you.',
+  share: {
+    line: '{name} ({role}) can’t see this question',
+    allow: 'Let them read it',
+    warning:
+      '{name} took office later, or nobody has confirmed who uses their account. If you agree, they can read the whole conversation. You can’t take that back.',
+  },
   limit: '{who} answers within {h} hours',
   look: 'View',
   promise: 'A first reply usually within {h} hours',

@@ -407,6 +407,7 @@ const words: typeof zh = {
     'consultation.hand-over': 'handed a question over',
     'consultation.close': 'closed a question',
     'consultation.reopen': 'reopened a question',
+    'consultation.share': 'let an officer read a question',
     'report.issue': 'issued a form',
     'report.send': 'sent a report',
     'report.withdraw': 'withdrew a form',

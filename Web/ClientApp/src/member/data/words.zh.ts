@@ -402,6 +402,7 @@ export default {
     'consultation.hand-over': '转交咨询',
     'consultation.close': '办结咨询',
     'consultation.reopen': '重开咨询',
+    'consultation.share': '同意查看咨询',
     'report.issue': '下发报表',
     'report.send': '报送报表',
     'report.withdraw': '停用报表',

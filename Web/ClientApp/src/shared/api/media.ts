@@ -47,7 +47,9 @@ function upload<T>(room: string, form: FormData, progress: (share: number) => vo
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest()
     const place = isConsultation(room) ? 'consultation' : isTransfer(room) ? 'transfer' : 'gathering'
-    request.open('POST', `/api/media?${place}=${encodeURIComponent(room)}`)
+    // The picture of a first message goes up before its consultation exists.
+    const draft = place === 'consultation' ? '&draft=true' : ''
+    request.open('POST', `/api/media?${place}=${encodeURIComponent(room)}${draft}`)
     request.setRequestHeader('X-Hub-Client', '1')
     request.upload.onprogress = (event) => event.lengthComputable && progress(event.loaded / event.total)
     request.onerror = () => reject(new RefusedError(UNREACHABLE, 0))
