@@ -49,7 +49,8 @@ public sealed record Card(
 /// <param name="Month">yyyy-MM.</param>
 /// <param name="Held">Gatherings of the host in the time of the card; <paramref name="Attended"/>: those the guest entered.</param>
 /// <param name="Paid">The host gave a receipt for the month's dues. Officers see that once the month is over, and never the amount.</param>
-public sealed record CardMonth(string Month, int Held, int Attended, bool Paid);
+/// <param name="Fen">What was noted on the card by hand. Only the member and the officer who noted it get it.</param>
+public sealed record CardMonth(string Month, int Held, int Attended, bool Paid, long? Fen = null);
 
 public sealed record AskCard(string? RequestId, string? Id, string? Host, DateOnly? Until, [Optional] string? Note);
 
@@ -246,7 +247,7 @@ public sealed class CardService(
             : changes.May($"update membership set until = {card.EndedAt} where member = {card.Member} and node = {card.Host} and kind = 'Card' and until is null");
     }
 
-    private async Task<Changes> Change(Card card, string action, DateTimeOffset now)
+    internal async Task<Changes> Change(Card card, string action, DateTimeOffset now)
     {
         var changes = new Changes().Audit(action, card.Id, $"{card.State}").TellPage(card.Host, Notice, card.Id);
         var officers = await offices.Keepers([card.Home, card.Host], now, default);
@@ -284,7 +285,6 @@ public static class CardActions
 {
     public const string AskCard = "card.AskCard";
     public const string EndCard = "card.EndCard";
-    /// <summary>In old entries only: guests now pay like everybody else.</summary>
     public const string EnterDues = "card.EnterDues";
     public const string GiveCard = "card.GiveCard";
     public const string Over = "card.over";

@@ -258,6 +258,30 @@ public sealed class TransferTests(HubServer hub) : IClassFixture<HubServer>
     }
 
     [Fact]
+    public async Task The_host_notes_a_months_dues_on_a_card_once_and_the_home_branch_gets_no_amount()
+    {
+        using var member = await hub.SignInAsync(await hub.AddMemberAsync());
+        using var home = await hub.SignInAsync(Tenant.Officer);
+        using var host = await hub.SignInAsync(Tenant.OfficerElsewhere);
+        var (id, until) = (Moves.NewId("c-"), hub.Clock.GetUtcNow().AddDays(20));
+        var card = $$"""{"requestId":"{{Moves.Request()}}","id":"{{id}}","host":"{{Tenant.Elsewhere}}","until":"{{until:yyyy-MM-dd}}"}""";
+        (await member.PostAsync("/api/cards", card)).Expect(HttpStatusCode.Created);
+        var given = await home.PostAsync($"/api/cards/{id}/give", $$"""{"requestId":"{{Moves.Request()}}"}""");
+        var month = given.Json.GetProperty("months")[0].GetProperty("month").GetString();
+
+        (await NoteAsync("2001-01", 500)).Expect(HttpStatusCode.BadRequest, "card.dues");
+        (await NoteAsync(month, 0)).Expect(HttpStatusCode.BadRequest, "card.dues");
+        Assert.Equal((500, 500), (FenOf(await NoteAsync(month, 500)), FenOf(await NoteAsync(month, 500))));
+        (await NoteAsync(month, 600)).Expect(HttpStatusCode.BadRequest, "card.dues");
+        Assert.Equal((500, null), (FenOf(await member.GetAsync($"/api/cards/{id}")), FenOf(await home.GetAsync($"/api/cards/{id}"))));
+
+        Task<Reply> NoteAsync(string? of, int fen) =>
+            host.PostAsync($"/api/cards/{id}/dues", $$"""{"requestId":"{{Moves.Request()}}","month":"{{of}}","fen":{{fen}}}""");
+        static int? FenOf(Reply page) =>
+            page.Expect(HttpStatusCode.OK).Json.GetProperty("months")[0].TryGetProperty("fen", out var fen) ? fen.GetInt32() : null;
+    }
+
+    [Fact]
     public async Task Branches_are_found_by_name_and_signs_of_the_comparison_are_letters()
     {
         using var member = await hub.SignInAsync(Tenant.Member);

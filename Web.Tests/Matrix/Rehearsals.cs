@@ -78,6 +78,7 @@ public static class Rehearsals
             "POST /api/consultations" => Questions.Body(Questions.NewId()),
             "POST /api/consultations/{id}/messages" => """{"clientId":"c-9","text":"还想问一句"}""",
             "POST /api/consultations/{id}/hand-over" => $$"""{"to":"{{Tenant.Spare.Id}}"}""",
+            "POST /api/consultations/{id}/readers" => $$"""{"requestId":"{{Moves.Request()}}","officer":"{{Tenant.Spare.Id}}"}""",
             "POST /api/consultations/{id}/rating" => """{"helped":true}""",
             "POST /api/consultations/{id}/read" => """{"seq":1}""",
             "POST /api/virtual-branches" => Virtuals.Founding("v-"),
