@@ -34,7 +34,7 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
     private const int MinDifferentCharacters = 20;
     private const int MaxNotes = 500;
 
-    private static readonly TimeSpan Within = TimeSpan.FromDays(30);
+    private const int WithinDays = 30;
 
     public static bool IsOfferedFor(GatheringType type) => !type.IsCommittee() && !type.IsLife();
 
@@ -53,7 +53,7 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
         var opened = await OpenedBy(gathering, member);
         var clips = await database.Query<long>($"""select seq from message where gathering = {gathering} and kind = 'Message' and body like '%"clip":%'""");
         var recordings = (await log.Visible(gathering, [.. clips])).Where(static it => it.Clip is not null).DistinctBy(static it => it.Clip!.Media);
-        return new CatchUpTask(missed.ClosedAt + Within,
+        return new CatchUpTask(HubCalendar.Usual.LastMoment(missed.ClosedAt, WithinDays),
         [
             .. (await papers.Latest(gathering)).Select(it => new CatchUpMaterial(it.Media, it.Name, null, opened.Contains(it.Media))),
             .. recordings.Select(it => new CatchUpMaterial(it.Clip!.Media, it.AuthorName ?? "", it.Clip, opened.Contains(it.Clip.Media))),
@@ -114,7 +114,7 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
 
     private async Task<MissedRow?> Missed(string gathering, string member) => await database.First<MissedRow>($"""
         select g.type, g.closed_at from gathering g join roster_line r on r.gathering = g.id and r.member = {member} and r.expected = 1
-        where g.id = {gathering} and g.closed_at >= {clock.Now() - Within}
+        where g.id = {gathering} and g.closed_at >= {HubCalendar.Usual.FirstMoment(clock.Now(), WithinDays)}
             and not exists (select 1 from attendance_mark a where a.gathering = g.id and a.member = r.member)
             and not exists (select 1 from catch_up c where c.gathering = g.id and c.member = r.member)
         """) is { } row && IsOfferedFor(row.Type) ? row : null;

@@ -43,7 +43,22 @@ public sealed record MinutesBody(
     [property: Id(2)] DateTimeOffset ClosedAt,
     [property: Id(5)] string[] Decisions,
     [property: Id(7)] string Remarks,
-    [property: Id(8)] MinutesRecord? Record = null);
+    [property: Id(8)] MinutesRecord? Record = null)
+{
+    /// <summary>With the two that follow, only in minutes that the first release drafted. For others <see cref="MinutesTalk"/> reads the log.</summary>
+    [Id(3)]
+    public int? Messages { get; init; }
+
+    [Id(4)]
+    public int? Speakers { get; init; }
+
+    [Id(6)]
+    public TopPost[]? TopPosts { get; init; }
+}
+
+/// <summary>The beginning of a message that drew reactions and replies.</summary>
+[GenerateSerializer, Immutable, Alias("top-post")]
+public sealed record TopPost([property: Id(0)] long Seq, [property: Id(1)] string AuthorName, [property: Id(2)] string Text, [property: Id(3)] int Weight);
 
 /// <summary>Copied at the signature, because attendance can be corrected later and the log is erased.</summary>
 [GenerateSerializer, Immutable, Alias("minutes-record")]

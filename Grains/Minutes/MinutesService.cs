@@ -50,8 +50,25 @@ public sealed class MinutesService(
             : new SignAnswer(Rulebook.MinutesQuotes, null);
     }
 
-    /// <summary>What a signature would fix now. It also serves minutes that were signed without a record.</summary>
+    /// <summary>What a signature would fix now.</summary>
     public async Task<MinutesRecord> Current(GatheringSummary meeting) => new(meeting.Counts(), await roll.Of(meeting), []);
+
+    /// <summary>
+    /// The record of a version that was signed without one: its own figures, and the names as they stood before any correction. Such
+    /// minutes marked nobody as late.
+    /// </summary>
+    /// <param name="first">The marks that stood before a correction.</param>
+    public static MinutesRecord AsSigned(MinutesVersion version, MinutesRecord current, IReadOnlyDictionary<string, MeetingMark> first)
+    {
+        return new MinutesRecord(version.Body.Counts, [.. current.People.Select(it => it with { Presence = Before(it), Late = false, LeftEarly = false })], []);
+
+        Presence Before(MinutesPerson person) => !first.TryGetValue(person.Member, out var mark) ? person.Presence : mark switch
+        {
+            MeetingMark.Absent or MeetingMark.CaughtUp => Presence.Absent,
+            MeetingMark.Excused => Presence.Excused,
+            _ => Presence.Present,
+        };
+    }
 
     /// <summary>A message that was hidden later disappears from every version, and comes back if it is restored.</summary>
     public async Task<MinutesQuote[]> Quotes(string gathering, MinutesRecord? record)

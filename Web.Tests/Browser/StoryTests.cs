@@ -105,7 +105,7 @@ public sealed partial class StoryTests(DemoHub hub) : IClassFixture<DemoHub>
         await secretary.At("minutes-sign").ClickAsync();
         await secretary.AnswerAsync();
         await secretary.At("minutes-amend").WaitForAsync();
-        Assert.Matches("第2版.*应到.*未经表决.*讨论热烈", await PrintedMinutes.ReadAsync(secretary));
+        Assert.Matches("第1版.*应到.*未经表决.*讨论热烈", await PrintedMinutes.ReadAsync(secretary));
         await secretary.ShootAsync("after");
         await secretary.CheckAccessAsync("after");
         foreach (var (export, starts) in new[] { ("export-csv", "\uFEFF"), ("export-xlsx", "PK") })

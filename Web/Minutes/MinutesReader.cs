@@ -24,7 +24,11 @@ public sealed record MinutesContent(
 /// <param name="People">The people who came. Only the officers' copy also has the excused and the absent.</param>
 public sealed record MinutesView(
     int Version, DateTimeOffset At, Counts Counts, DateTimeOffset OpenedAt, DateTimeOffset ClosedAt, MinutesName[] People, MinutesQuote[] Quotes,
-    string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason);
+    string Remarks, string? SignedBy, DateTimeOffset? SignedAt, string? Reason, string[] Decisions, TopPostView[] TopPosts, int Messages,
+    int Speakers);
+
+/// <summary>The beginning of a message. Its weight is the number of its reactions and replies.</summary>
+public sealed record TopPostView(long Seq, string Author, string Text, int Weight);
 
 /// <summary>The name is empty if its owner withholds it from this reader.</summary>
 public sealed record MinutesName(string Name, Capacity Capacity, Presence Presence, bool Late, bool LeftEarly, bool? Disputed)
@@ -36,7 +40,7 @@ public sealed record MinutesName(string Name, Capacity Capacity, Presence Presen
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
     MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes,
-    WithheldNames names, OpenDisputes disputes, NotJoinedQueries notJoined) : IFeature
+    WithheldNames names, OpenDisputes disputes, NotJoinedQueries notJoined, MinutesTalk talks) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) => RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 
@@ -50,16 +54,46 @@ public sealed class MinutesReader(
             return new MinutesListView([], null, false, false, false);
         }
 
-        var current = entrance.Officer || versions.Any(static it => it.Body.Record is null) ? await minutes.Current(meeting) : null;
-        var corrected = entrance.Officer && versions[0].Body.Record is { } signed && !signed.People.SequenceEqual(current!.People);
+        var talk = await talks.Of(meeting.Charter, versions[0].Body, entrance.Actor.Member);
         return new MinutesListView(
-            await Task.WhenAll(versions.Select(version => View(entrance, version, version.Body.Record ?? current!))), await Content(meeting),
-            PlanRules.MayArrange(meeting.Charter, entrance.Actor), entrance.Officer && PublishedDecisions.AppliesTo(meeting), corrected);
+            await Task.WhenAll(versions.Select(version => View(entrance, version, talk))), await Content(meeting),
+            PlanRules.MayArrange(meeting.Charter, entrance.Actor), entrance.Officer && PublishedDecisions.AppliesTo(meeting),
+            entrance.Officer && await IsCorrected(meeting, versions[0]));
     }
 
-    public async Task<MinutesView> View(Entrance entrance, MinutesVersion version, MinutesRecord record) => new(
-        version.Version, version.At, record.Counts with { Eligible = version.Body.Counts.Eligible }, version.Body.OpenedAt, version.Body.ClosedAt,
-        await People(entrance, record), await minutes.Quotes(entrance.Id, record), version.Body.Remarks, version.SignedByName, version.SignedAt, version.Reason);
+    public async Task<MinutesView> View(Entrance entrance, MinutesVersion version, Talk? talk = null)
+    {
+        var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version));
+        talk ??= await talks.Of(entrance.Gathering.Charter, body, entrance.Actor.Member);
+        return new MinutesView(
+            version.Version, version.At, record.Counts with { Eligible = body.Counts.Eligible }, body.OpenedAt, body.ClosedAt,
+            await People(entrance, record), await minutes.Quotes(entrance.Id, record), body.Remarks, version.SignedByName, version.SignedAt,
+            version.Reason, body.Decisions, [.. talk.TopPosts.Select(static it => new TopPostView(it.Seq, it.AuthorName, it.Text, it.Weight))],
+            talk.Messages, talk.Speakers);
+    }
+
+    private async Task<MinutesRecord> RecordOf(GatheringSummary meeting, MinutesVersion version)
+    {
+        if (version.Body.Record is { } record)
+        {
+            return record;
+        }
+
+        var current = await minutes.Current(meeting);
+        return version.SignedBy is null ? current : MinutesService.AsSigned(version, current, await disputes.FirstMarks(meeting.Charter.Id));
+    }
+
+    private async Task<bool> IsCorrected(GatheringSummary meeting, MinutesVersion latest)
+    {
+        if (latest.SignedBy is null)
+        {
+            return false;
+        }
+
+        var (signed, current) = ((await RecordOf(meeting, latest)).People, (await minutes.Current(meeting)).People);
+        return latest.Body.Record is null
+            ? !signed.Select(static it => it.Presence).SequenceEqual(current.Select(static it => it.Presence)) : !signed.SequenceEqual(current);
+    }
 
     private async Task<MinutesName[]> People(Entrance entrance, MinutesRecord record)
     {

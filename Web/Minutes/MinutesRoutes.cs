@@ -53,7 +53,7 @@ public sealed class MinutesRoutes : IRoutes
 
         var answer = await minutes.Sign(entrance.Actor, entrance.Gathering, asked);
         return answer is { Refusal: null, Minutes: { } signed }
-            ? await reader.View(entrance, signed, signed.Body.Record ?? await minutes.Current(entrance.Gathering))
+            ? await reader.View(entrance, signed)
             : answer.Refusal ?? Rulebook.Unavailable;
     }
 

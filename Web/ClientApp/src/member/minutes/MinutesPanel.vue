@@ -29,7 +29,9 @@ async function saved() {
 
 function nameOf(it: Minutes): string {
   if (!it.signedAt) return t('minutes.draft')
-  return t(it.reason ? 'minutes.amended' : 'minutes.version', { n: it.version })
+  // The draft has a version too, but only signed minutes count.
+  const n = data.value!.versions.filter((other) => other.signedAt && other.version <= it.version).length
+  return t(it.reason ? 'minutes.amended' : 'minutes.version', { n })
 }
 
 defineExpose({ load })
