@@ -44,8 +44,8 @@ internal static class RunCommand
         var clusterId = Text("--cluster-id", ClusterSettings.UsualName, "name of the cluster");
         var service = Text("--cluster-service", ClusterSettings.UsualName, "name under which grains' state is stored");
         var advertise = Address("--cluster-address", "address at which other silos reach this one");
-        var siloPort = Port("--cluster-silo-port", ClusterSettings.UsualSiloPort, "port between silos of a cluster", least: 1);
-        var gatewayPort = Port("--cluster-gateway-port", ClusterSettings.UsualGatewayPort, "port from web nodes to silos of a cluster", least: 1);
+        var siloPort = Port("--cluster-silo-port", ClusterSettings.UsualSiloPort, "port between silos of a cluster; 0: the usual one", least: 0);
+        var gatewayPort = Port("--cluster-gateway-port", ClusterSettings.UsualGatewayPort, "port from web nodes to silos of a cluster; 0: the usual one", least: 0);
         var join = new Option<bool>("--cluster-join") { Description = "meet other silos in the PostgreSQL database" };
         var command = new Command(name, description)
         {
@@ -62,7 +62,8 @@ internal static class RunCommand
                 parsed.GetValue(log),
                 new ClusterSettings(
                     parsed.GetValue(clusterId)!, parsed.GetValue(service)!, IPAddress.Parse(parsed.GetValue(advertise)!),
-                    parsed.GetValue(siloPort), parsed.GetValue(gatewayPort), parsed.GetValue(join)))
+                    parsed.GetValue(siloPort) is > 0 and var between ? between : ClusterSettings.UsualSiloPort,
+                    parsed.GetValue(gatewayPort) is > 0 and var gateway ? gateway : ClusterSettings.UsualGatewayPort, parsed.GetValue(join)))
             {
                 Quiet = parsed.GetValue(quiet),
                 Url = parsed.GetValue(url),

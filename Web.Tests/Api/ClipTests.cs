@@ -138,7 +138,7 @@ public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
         using var member = await hub.SignInAsync(Tenant.NonRegistered);
         foreach (var (kind, bytes) in new (string, byte[])[]
         {
-            ("voice", SampleRecordings.Read("opus.webm")), ("video", SampleRecordings.Read("opus.webm")), ("video", SampleRecordings.Read("vp9.mp4")),
+            ("video", SampleRecordings.Read("opus.webm")), ("video", SampleRecordings.Read("vp9.mp4")),
             ("voice", [.. "OggS"u8, 0, 2, .. new byte[100]]),
         })
         {

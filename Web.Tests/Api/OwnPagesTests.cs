@@ -131,6 +131,6 @@ public sealed class OwnPagesTests(HubServer hub)
         Assert.Equal("1", ready.GetProperty("protocol").GetString());
         Assert.Equal(hub.DatabaseKind, ready.GetProperty("database").GetString());
         // Nothing else: how many members there are is nobody's business.
-        Assert.Equal(["status", "database", "version", "protocol"], ready.EnumerateObject().Select(static field => field.Name));
+        Assert.Equal(["status", "database", "version", "protocol", "runtime"], ready.EnumerateObject().Select(static field => field.Name));
     }
 }

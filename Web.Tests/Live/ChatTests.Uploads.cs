@@ -18,7 +18,7 @@ public sealed partial class ChatTests
         Assert.Equal(300, (await SendAsync("video", SampleRecordings.Read("video-300s.mp4"))).Json.GetProperty("seconds").GetInt32());
         Assert.Equal("media.clip-size", (await SendAsync("voice", SampleRecordings.Mp3(61))).Rule);
         Assert.Equal("media.clip-size", (await SendAsync("video", SampleRecordings.Read("video-301s.mp4"))).Rule);
-        Assert.Equal("media.recording-type", (await SendAsync("voice", SampleRecordings.Read("opus.webm"))).Rule);
+        Assert.Equal("media.recording-type", (await SendAsync("video", SampleRecordings.Read("opus.webm"))).Rule);
         Assert.Equal("media.recording-type", (await SendAsync("video", SampleRecordings.Read("h264-opus.mp4"))).Rule);
 
         Task<Reply> SendAsync(string kind, byte[] bytes) => member.SendAsync(Clips.Upload(Branch, kind, bytes, seconds: 1));

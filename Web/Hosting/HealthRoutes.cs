@@ -25,7 +25,7 @@ public static class HealthRoutes
     private static async Task<IResult> Ready(HubDatabase database, StoreCheck store, HubReadiness readiness)
     {
         var up = readiness.Ready && await store.CanStoreAsync();
-        var view = new ReadyView(up ? "ready" : "starting", database.Product, Version, Protocol);
+        var view = new ReadyView(up ? "ready" : "starting", database.Product, Version, Protocol, Runtime: "orleans");
         return Results.Json(view, ApiJson.Options, statusCode: up ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Grains.Branches;
 using Grains.Gatherings;
 using Grains.Rules;
@@ -138,8 +139,10 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> React(string? gathering, long seq, string? emoji, bool on) =>
         Command(gathering, me => new React(me, seq, Shape.Short(emoji), on), inside: true);
     public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) => Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
-    public Task<IHubAnswer> Mute(string? gathering, string? member, string? reason) =>
-        Command(gathering, me => new Mute(me, Shape.Short(member), reason is null ? null : Shape.Short(reason)));
+    /// <param name="reason">A text or true mutes; null or false ends it.</param>
+    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) => Shape.MuteReason(reason, out var why)
+        ? Command(gathering, me => new Mute(me, Shape.Short(member), why))
+        : Task.FromResult<IHubAnswer>(new Ack(Rulebook.Invalid));
     public Task<IHubAnswer> SlowMode(string? gathering, int seconds) => Command(gathering, me => new SetSlowMode(me, seconds));
     public Task<IHubAnswer> Extend(string? gathering, int minutes) => Command(gathering, me => new Extend(me, minutes));
     public Task<IHubAnswer> Decide(string? gathering, string? clientId, string? text) => Once(gathering, clientId, (me, id) => new Decide(me, id, Shape.Short(text)));

@@ -26,6 +26,9 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
     private const int PartsMost = 8;
     private const int BoundaryMost = 100;
 
+    /// <summary>Believed only of a recording that does not tell its length.</summary>
+    private int _statedSeconds;
+
     public SpooledPicture? Picture { get; private set; }
 
     public SpooledPicture? Thumb { get; private set; }
@@ -39,7 +42,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
     public string FileName { get; private set; } = "";
 
     /// <summary>Length of the recording as measured.</summary>
-    public int Seconds => Clip?.Recording.Seconds ?? 0;
+    public int Seconds => Clip?.Recording is { Duration: > 0 } recording ? recording.Seconds : _statedSeconds;
 
     /// <summary>Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.</summary>
     /// <exception cref="InvalidDataException">The multipart frame is broken.</exception>
@@ -68,7 +71,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 
         return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds <= (ClipKind == ClipKind.Video ? RoomLimits.VideoSeconds : RoomLimits.ClipSeconds) ? null : Rulebook.ClipSize
+            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? RoomLimits.VideoSeconds : RoomLimits.ClipSeconds) ? null : Rulebook.ClipSize
             : Picture is null ? Rulebook.Invalid : null;
     }
 
@@ -105,7 +108,12 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
                 File = spools.Create();
                 return FileName.Length is 0 or > ChatLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, ChatLimits.FileMost, cancellation)
                     ? Rulebook.FileSize : null;
-            case "seconds" or "width" or "height":
+            case "seconds":
+                var digits = new byte[8];
+                var length = await section.Body.ReadAtLeastAsync(digits, digits.Length, throwOnEndOfStream: false, cancellation);
+                _statedSeconds = int.TryParse(digits.AsSpan(0, length), out var seconds) ? seconds : 0;
+                return null;
+            case "width" or "height":
                 // What the file itself says is believed instead.
                 return null;
             default:

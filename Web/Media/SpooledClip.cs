@@ -39,7 +39,7 @@ public sealed class SpooledClip : IAsyncDisposable
             }
 
             Recording.RemoveLocation(file);
-            if (Recording.Probe(file) is { } recording)
+            if ((Recording.Probe(file) ?? Recording.ProbeStreamedVoice(file)) is { } recording)
             {
                 return (new SpooledClip(file, recording), null);
             }

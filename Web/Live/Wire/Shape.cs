@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
 using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Rules;
@@ -55,5 +56,27 @@ public static class Shape
         }
 
         return true;
+    }
+
+    /// <summary>Whether it is a text, true, false or null.</summary>
+    /// <param name="reason">Null ends the muting.</param>
+    public static bool MuteReason(JsonElement told, out string? reason)
+    {
+        try
+        {
+            reason = told.ValueKind switch
+            {
+                JsonValueKind.True => "未说明理由",
+                JsonValueKind.False or JsonValueKind.Null => null,
+                _ => Short(told.GetString()),
+            };
+            return true;
+        }
+        catch (InvalidOperationException)
+        {
+            // No text, or one with half a surrogate pair.
+            reason = null;
+            return false;
+        }
     }
 }
