@@ -39,6 +39,23 @@ public abstract partial class HubDatabase : IAsyncDisposable
     public static Task<HubDatabase> OpenAsIsAsync(StorageOptions options, CancellationToken cancellation = default) =>
         OpenAsync(options, async database => (await database.WriteAsync(cancellation)).Dispose());
 
+    /// <summary>For a command that only reads: an older schema stays as it is.</summary>
+    /// <exception cref="DatabaseUnavailableException">It cannot be reached or opened.</exception>
+    /// <exception cref="NewerSchemaException">A newer hub wrote it.</exception>
+    public static Task<HubDatabase> OpenToReadAsync(StorageOptions options, CancellationToken cancellation = default) =>
+        OpenAsync(options, async database =>
+        {
+            using var lease = await database.WriteAsync(cancellation);
+            await Migrator.RefuseNewerAsync(lease.Connection, null, await database.VersionAsync(cancellation), Migration.All[^1].Version);
+        });
+
+    /// <summary>The last migration that it has had; 0 where no hub has run on it.</summary>
+    public async Task<long> VersionAsync(CancellationToken cancellation = default) => await HasTableAsync("schema_version", cancellation)
+        ? await First<long>($"select coalesce(max(version), 0) from schema_version", cancellation) : 0;
+
+    /// <summary>Whether this program has migrations for it.</summary>
+    public async Task<bool> IsBehindAsync(CancellationToken cancellation) => await VersionAsync(cancellation) < Migration.All[^1].Version;
+
     private static async Task<HubDatabase> OpenAsync(StorageOptions options, Func<HubDatabase, Task> prepare)
     {
         var database = Connect(options);

@@ -22,6 +22,9 @@ public sealed partial record UpgradePlan(
     private const int RowsASecond = 50_000, RowBytes = 1_000;
     private const int LeastBytes = 16 << 20;
 
+    /// <summary>What has to end before the steps can be taken.</summary>
+    public string[] Obstacles { get; init; } = [];
+
     public static Task<UpgradePlan> MakeAsync(HubDatabase database, CancellationToken cancellation) => MakeAsync(database, Migration.All, cancellation);
 
     internal static async Task<UpgradePlan> MakeAsync(HubDatabase database, IReadOnlyList<Migration> known, CancellationToken cancellation)
@@ -53,7 +56,7 @@ public sealed partial record UpgradePlan(
         return new UpgradePlan(
             version, known[^1].Version, [.. steps], !isSqlite && due.TrueForAll(step => step.Oldest <= version), steps.Count == 0 ? 0 : 1 + (touched / RowsASecond), bytes,
             steps.Count == 0 ? 0 : LeastBytes + Math.Min(2 * bytes, touched * RowBytes), isSqlite ? new DriveInfo(database.Folder).AvailableFreeSpace : null,
-            backups.Count > 0 ? backups[0] : null);
+            backups.Count > 0 ? backups[0] : null) { Obstacles = await Migrator.ObstaclesAsync(moment, version, due) };
     }
 
     // Adding a column rewrites nothing on either product.

@@ -103,6 +103,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
     private const string OrphansSql = """
         select m.id from media m
         where m.purpose <> 'Thumb' and m.created_at >= @After and m.created_at < @Before
+            and (m.predates_retention = 0 or exists (select 1 from retention_confirmed where kind = 'RoomMedia'))
             and not exists (
                 select 1 from message e
                 where e.gathering = m.gathering and e.kind = 'Message' and e.author = m.owner and e.client_id is not null

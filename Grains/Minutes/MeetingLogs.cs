@@ -53,7 +53,10 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
     public async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now)
     {
         var kept = new Kept((await policies.On(calendar.DateOf(now))).LogYears, KeptUnit.Years);
-        Sql old = $"from gathering g where g.log_erased_at is null and g.type in {Enum.GetNames<GatheringType>()} and g.closed_at <= {kept.Before(now)}";
+        Sql old = $"""
+            from gathering g
+            where g.log_erased_at is null and g.type in {Enum.GetNames<GatheringType>()} and g.closed_at <= {kept.Before(now)} and {MayErase}
+            """;
         Sql oldest = $"select min(opened_at) from gathering where log_erased_at is null";
         Sql due = $"select count(*) {old}";
         return [new Expiry(DataKind.RoomText, kept, oldest, due, async () =>
@@ -76,7 +79,11 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
                 and substr(g.node_path, 1, length(n.path)) = n.path)
         """;
 
-    private static Sql LifeLogExpired(DateTimeOffset now) =>
+    private static Sql MayErase => RetentionHolds.Allows(DataKind.RoomText, "g");
+
+    private static Sql LifeLogExpired(DateTimeOffset now) => $"({LifeLogIsOld(now)} and {MayErase})";
+
+    internal static Sql LifeLogIsOld(DateTimeOffset now) =>
         $"({IsLife} and exists (select 1 from minutes m where m.gathering = g.id and m.signed_at <= {now - LifeLogKept}))";
 
     // The rows stay without their content, because a log has no gaps. The new fence stops a room that still has the text in memory.

@@ -20,7 +20,7 @@ public sealed record RetentionRun(DateTimeOffset EndedAt, long Deleted);
 /// <summary>数据保留.</summary>
 /// <param name="NextAt">In the past: the run is under way, or waits for gatherings to calm down.</param>
 /// <param name="Audit">Kinds of audit entries that lose their content; the chain itself stays.</param>
-public sealed record RetentionView(KeptLine[] Kinds, RetentionRun? Last, DateTimeOffset NextAt, IReadOnlyList<AuditPolicy> Audit);
+public sealed record RetentionView(KeptLine[] Kinds, RetentionRun? Last, DateTimeOffset NextAt, IReadOnlyList<AuditPolicy> Audit, HeldData[] Held);
 
 /// <summary>
 /// Deletes what has expired, once a day and in small steps. It keeps no place: whatever stops it, the next try finds what is left.
@@ -65,7 +65,7 @@ public sealed class RetentionJob(
         }
 
         var last = await database.First<RetentionRun>($"select ended_at, deleted from retention_run order by day desc limit 1", cancellation);
-        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation));
+        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation), await new RetentionHolds(database).Read(now));
     }
 
     /// <summary>Deletes all of one kind that has expired at that moment, whatever else goes on.</summary>

@@ -35,7 +35,12 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
 
     public Task<IReadOnlyList<RetentionPolicy>> Changed() => database.Query<RetentionPolicy>($"select kind, days, reason, at from retention_policy");
 
-    public async Task<Kept> Of(DataKind kind) => (await Changed()).FirstOrDefault(it => it.Kind == kind) is { } set ? new Kept(set.Days, KeptUnit.Days) : Kinds[kind].Usual;
+    public Task<Kept> Of(DataKind kind) => Of(database, kind);
+
+    internal static Kept UsualOf(DataKind kind) => Kinds[kind].Usual;
+
+    internal static async Task<Kept> Of(HubDatabase database, DataKind kind) =>
+        await database.First<int?>($"select days from retention_policy where kind = {kind}") is { } days ? new(days, KeptUnit.Days) : UsualOf(kind);
 
     public Task<Refusal?> Set(Operator by, SetRetention asked)
     {
@@ -54,6 +59,7 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
 public static class RetentionActions
 {
+    public const string Confirm = "retention.confirm";
     public const string Policy = "retention.policy";
     public const string Withdraw = "retention.withdraw";
 }

@@ -539,6 +539,8 @@ public static class Rulebook
     public static readonly Refusal TransferReason = new("transfer.reason", "退回须写明理由，最多 200 个字。", "Returning it needs a reason of at most 200 characters.", 400);
     public static readonly Refusal TransferLetter = new("transfer.letter", "请填写介绍信编号，最多 40 个字符；有效期为 1 到 90 天。", "Please enter the letter's number (at most 40 characters) and 1 to 90 days of validity.", 400);
     public static readonly Refusal TransferPaper = new("transfer.paper", "照片不存在、不属于你，或这份材料已经核验。", "The picture doesn't exist or isn't yours, or the paper has already been verified.", 400);
+    public static readonly Refusal RetentionAmount = new(
+        "retention.amount", "数量与现在的不一致，请重新查看后再确认。", "That is not the amount that waits. Please look at it again before you confirm.");
     public static readonly Refusal RetentionPolicy = new("retention.policy", "请填写允许范围内的天数，并写明依据（200 字以内）。", "Give a number of days within the range, and the reason in up to 200 characters.", 400);
     public static readonly Refusal ConsentRequired = new("consent.required", "按照《关于中国共产党党费收缴、使用和管理的规定》，计算党费需要这项信息，不能删除。", "The Provisions on the Collection, Use and Management of Party Dues require this to work out your dues, so it cannot be deleted.");
     public static readonly Refusal PartnerCard = new("partner.card", "这不是另一套系统的名片。请对方运维人员重新复制一次。", "This is not the card of another installation. Ask its operator to copy it again.", 400);

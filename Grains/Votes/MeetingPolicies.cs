@@ -47,7 +47,9 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
 {
     private const int MaxLogYears = 30;
 
-    public async Task<MeetingPolicy> On(DateOnly day) =>
+    public Task<MeetingPolicy> On(DateOnly day) => On(database, day);
+
+    internal static async Task<MeetingPolicy> On(HubDatabase database, DateOnly day) =>
         await database.First<string>($"select body from meeting_policy where since <= {day} order by version desc limit 1") is { } body
             ? VoteText.Read<MeetingPolicy>(body)
             : new MeetingPolicy();

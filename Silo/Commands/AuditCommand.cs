@@ -58,7 +58,7 @@ internal static class AuditCommand
     internal static async Task<int> VerifyAsync(
         StorageOptions options, string? expected, bool json, TextWriter output, CancellationToken cancellation)
     {
-        await using var database = await HubDatabase.OpenAsync(options, cancellation);
+        await using var database = await OpenToReadAsync(options, cancellation);
         var verdict = await new AuditVerifier(database).RunAsync(expected, cancellation: cancellation);
         await output.WriteLineAsync(json ? Json(verdict) : Sentence(verdict));
         return verdict.Break is null ? ExitCode.Done : ExitCode.AuditBroken;
@@ -67,7 +67,7 @@ internal static class AuditCommand
     internal static async Task<int> RetainAsync(
         StorageOptions options, string? kind, int? days, TextWriter output, CancellationToken cancellation)
     {
-        await using var database = await HubDatabase.OpenAsync(options, cancellation);
+        await using var database = await (kind is null ? OpenToReadAsync(options, cancellation) : HubDatabase.OpenAsync(options, cancellation));
         var retention = new AuditRetention(database, TimeProvider.System);
         if (kind is not null)
         {
@@ -88,6 +88,19 @@ internal static class AuditCommand
 
         await output.WriteLineAsync("everything else: for ever");
         return ExitCode.Done;
+    }
+
+    // The audit's tables are the same in every release.
+    private static async Task<HubDatabase> OpenToReadAsync(StorageOptions options, CancellationToken cancellation)
+    {
+        var database = await HubDatabase.OpenToReadAsync(options, cancellation);
+        if (await database.VersionAsync(cancellation) == 0)
+        {
+            await database.DisposeAsync();
+            throw new CommandException(ExitCode.DatabaseAway, "no hub has run on this database, so it has no audit");
+        }
+
+        return database;
     }
 
     private static string Sentence(AuditVerdict verdict) => string.Create(

@@ -33,7 +33,7 @@ internal static class CommandLine
         catch (Exception fault)
         {
             return Say(CodeOf(fault), fault is CommandException or BackupException or DatabaseUnavailableException or NewerSchemaException
-                or RosterConflictException or OptionsValidationException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}");
+                or UpgradeBlockedException or RosterConflictException or OptionsValidationException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}");
         }
     }
 
@@ -43,7 +43,7 @@ internal static class CommandLine
         SettingReader.ConfigOption(),
         RunCommand.Create(settings), CheckCommand.Create(settings), ConfigCommand.Create(settings), CheckCommand.Database(),
         ImportCommand.Create(), AppointCommand.Create(), AuditCommand.Create(), AccountCommand.Create(), OperatorCommand.Create(),
-        SimulateCommand.Create(), BackupCommand.Backup(), BackupCommand.Restore(), UpgradeCommand.Create(),
+        SimulateCommand.Create(), BackupCommand.Backup(), BackupCommand.Restore(), UpgradeCommand.Create(), RetentionCommand.Create(),
     };
 
     private static int CodeOf(Exception fault) => fault switch
@@ -51,6 +51,7 @@ internal static class CommandLine
         CommandException known => known.ExitCode,
         BackupException backup => backup.Fault == BackupFault.NotEmpty ? ExitCode.NotEmpty : ExitCode.FileFault,
         OptionsValidationException => ExitCode.BadOption,
+        UpgradeBlockedException => ExitCode.UpgradeBlocked,
         NewerSchemaException => ExitCode.NewerSchema,
         DatabaseUnavailableException or DbException or TimeoutException => ExitCode.DatabaseAway,
         RosterConflictException => ExitCode.RosterProblems,

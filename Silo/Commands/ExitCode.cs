@@ -32,6 +32,8 @@ internal static class ExitCode
     public const int CheckFailed = 13;
     /// <summary>The target of a restore holds data already.</summary>
     public const int NotEmpty = 14;
+    /// <summary>The upgrade would lose something that is still running.</summary>
+    public const int UpgradeBlocked = 15;
 }
 
 /// <summary>Ends a command with one line on stderr and an exit code of <see cref="ExitCode"/>.</summary>

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Grains.Accounts;
+using Grains.Backups;
 using Grains.Operators;
 using Grains.Rules;
 using Storage;
@@ -43,9 +44,11 @@ internal static class OperatorCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             var (folder, connection) = (parsed.GetValue(data)!, parsed.GetValue(database));
-            await using var opened = await HubDatabase.OpenAsync(
-                command.Name == "add" ? DataOptions.Storage(DataOptions.Writable(folder), connection) : DataOptions.Existing(folder, connection), cancellation);
-            await parsed.InvocationConfiguration.Output.WriteLineAsync(await run(parsed, new OperatorAccounts(opened, TimeProvider.System)));
+            var storage = command.Name == "add" ? DataOptions.Storage(DataOptions.Writable(folder), connection) : DataOptions.Existing(folder, connection);
+            await using var copy = command.Name == "list" ? await ReadingCopy.OpenAsync(storage, cancellation) : null;
+            await using var opened = copy is null ? await HubDatabase.OpenAsync(storage, cancellation) : null;
+            var operators = new OperatorAccounts(opened ?? copy!.Database, TimeProvider.System);
+            await parsed.InvocationConfiguration.Output.WriteLineAsync(await run(parsed, operators));
             return ExitCode.Done;
         });
         return command;

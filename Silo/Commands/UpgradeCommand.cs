@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Grains.Backups;
+using Grains.Retention;
 using Storage;
 
 namespace Silo.Commands;
@@ -21,14 +22,26 @@ internal static class UpgradeCommand
     internal static async Task<int> RunAsync(StorageOptions options, bool check, TextWriter output, TimeProvider clock, CancellationToken cancellation)
     {
         UpgradePlan plan;
+        HeldData[] held;
         await using (var database = await HubDatabase.OpenAsIsAsync(options, cancellation))
         {
             plan = await UpgradePlan.MakeAsync(database, cancellation);
+            held = await new RetentionHolds(database).Read(clock.GetUtcNow());
         }
 
         foreach (var line in Lines(plan, clock.GetUtcNow()))
         {
             await output.WriteLineAsync(line.ToString(CultureInfo.InvariantCulture));
+        }
+
+        if (held is not [])
+        {
+            await RetentionCommand.ShowAsync(held, output);
+        }
+
+        if (plan.Obstacles is not [])
+        {
+            throw new UpgradeBlockedException(plan.Obstacles);
         }
 
         if (plan.FreeBytes < plan.NeededBytes)

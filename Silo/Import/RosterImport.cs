@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Grains.Backups;
 using Grains.Organisation;
 using Grains.Tables;
 using Silo.Commands;
@@ -22,8 +23,17 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
         {
             return Refuse(refused);
         }
-        var folder = DataOptions.Writable(request.Data);
-        await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(folder, request.Database), cancellation);
+        if (request.DryRun)
+        {
+            await using var copy = await ReadingCopy.OpenAsync(DataOptions.Storage(request.Data, request.Database), cancellation);
+            return await ImportAsync(file, copy.Database, clock, cancellation);
+        }
+        await using var database = await HubDatabase.OpenAsync(DataOptions.Storage(DataOptions.Writable(request.Data), request.Database), cancellation);
+        return await ImportAsync(file, database, clock, cancellation);
+    }
+
+    private async Task<int> ImportAsync(TableFile file, HubDatabase database, Stopwatch clock, CancellationToken cancellation)
+    {
         var book = await new RosterBookReader(database, TimeProvider.System).ReadAsync(cancellation);
         var verdict = Check(file, book);
         new PreviewText(verdict.Preview, request.Chinese).Reading().ToList().ForEach(error.WriteLine);
@@ -38,7 +48,7 @@ internal sealed class RosterImport(ImportRequest request, TextWriter output, Tex
             return ExitCode.Done;
         }
         using var progress = ImportProgress.Start(error);
-        using (var codes = request.Codes is { } chosen ? InitialCodes.Create(chosen) : InitialCodes.CreateIn(folder, TimeProvider.System.GetLocalNow()))
+        using (var codes = request.Codes is { } chosen ? InitialCodes.Create(chosen) : InitialCodes.CreateIn(database.Folder, TimeProvider.System.GetLocalNow()))
         {
             await new RosterWriter(database, TimeProvider.System).ImportAsync(
                 codes.Issue(plan, share => progress.Report("codes", share)), progress, cancellation);

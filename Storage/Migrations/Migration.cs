@@ -15,6 +15,9 @@ internal sealed record Migration(int Version, string Name, string Shared, string
     /// <summary>Every step this hub knows, ascending and without gaps.</summary>
     public static IReadOnlyList<Migration> All { get; } = Load();
 
+    /// <summary>For a copy, which holds no running ballots and takes nothing from its source.</summary>
+    public static IReadOnlyList<Migration> Unguarded => [.. All.Select(static step => step with { Guard = null })];
+
     /// <summary>
     /// The last step that a program must know to run on this one. A step only adds, unless its first line says
     /// <c>-- oldest program: N</c>.
@@ -23,10 +26,13 @@ internal sealed record Migration(int Version, string Name, string Shared, string
         ? int.Parse(Shared.Split('\n')[0].AsSpan(OldestMark.Length), CultureInfo.InvariantCulture)
         : Math.Min(Version, FirstTolerant);
 
+    /// <summary>A query on any released schema before this step. Each row names something running that the step would destroy.</summary>
+    public string? Guard { get; init; }
+
     public IEnumerable<string> Scripts(string product) =>
         new[] { product == "sqlite" ? Sqlite : Postgres, Shared }.OfType<string>();
 
-    // Resources are named Storage.Migrations.NNNN_name[.product].sql.
+    // Resources are named Storage.Migrations.NNNN_name[.product|.guard].sql.
     private static List<Migration> Load()
     {
         var assembly = Assembly.GetExecutingAssembly();
@@ -38,7 +44,10 @@ internal sealed record Migration(int Version, string Name, string Shared, string
             .. scripts.Keys.Where(name => !name.Contains('.', StringComparison.Ordinal)).Order(StringComparer.Ordinal)
                 .Select(name => new Migration(
                     int.Parse(name.AsSpan(0, 4), CultureInfo.InvariantCulture), name, scripts[name],
-                    scripts.GetValueOrDefault(name + ".sqlite"), scripts.GetValueOrDefault(name + ".postgres"))),
+                    scripts.GetValueOrDefault(name + ".sqlite"), scripts.GetValueOrDefault(name + ".postgres"))
+                {
+                    Guard = scripts.GetValueOrDefault(name + ".guard"),
+                }),
         ];
     }
 

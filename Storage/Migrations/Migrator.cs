@@ -10,12 +10,13 @@ internal sealed record MigrationLock(string Begin);
 /// <summary>
 /// Brings the schema up to date in one transaction under a lock: two hubs that start together migrate once.
 /// A step that fails leaves the schema as it was. A newer schema is left alone, and accepted if its steps say that this
-/// program can run on them (<see cref="Migration.Oldest"/>).
+/// program can run on them (<see cref="Migration.Oldest"/>). A script may ask for <c>@UpgradeFrom</c>, the version that the run began with.
 /// </summary>
 internal static class Migrator
 {
     // Steps may rewrite large tables.
     private const int Seconds = 3600;
+    private const int FirstReleased = 21;
 
     private const string Deadlock = "40P01", LockTaken = "55P03";
     private const int Attempts = 60;
@@ -72,26 +73,47 @@ internal static class Migrator
         await connection.ExecuteAsync(Command(VersionTable));
         await connection.ExecuteAsync(Command(FloorTable));
         var current = await connection.ExecuteScalarAsync<long>(Command(CurrentSql));
-        var known = migrations.Count == 0 ? 0 : migrations[^1].Version;
-        if (await connection.ExecuteScalarAsync<long>(Command(OldestSql, new { Known = (long)known })) > known)
+        await RefuseNewerAsync(connection, transaction, current, migrations.Count == 0 ? 0 : migrations[^1].Version);
+        var steps = migrations.Where(step => step.Version > current).ToList();
+        if (await ObstaclesAsync(transaction, current, steps) is [_, ..] obstacles)
         {
-            throw new NewerSchemaException(string.Format(
-                CultureInfo.InvariantCulture,
-                "The database has schema version {0}, written by a newer hub; this one knows versions up to {1}. Start the newer hub or restore a backup.",
-                current, known));
+            throw new UpgradeBlockedException(obstacles);
         }
 
-        var steps = migrations.Where(step => step.Version > current).ToList();
         foreach (var migration in steps)
         {
             foreach (var script in migration.Scripts(database.Product))
             {
-                await connection.ExecuteAsync(Command(script));
+                await connection.ExecuteAsync(Command(script, new { UpgradeFrom = current }));
             }
 
             await connection.ExecuteAsync(Command(RecordSql, new { migration.Version, migration.Name, migration.Oldest, At = TimeProvider.System.GetUtcNow().Ms() }));
         }
 
         return steps.Count;
+    }
+
+    /// <exception cref="NewerSchemaException">A program that knows only so many steps cannot run on the schema.</exception>
+    public static async Task RefuseNewerAsync(DbConnection connection, DbTransaction? transaction, long current, long known)
+    {
+        if (current > known && await connection.ExecuteScalarAsync<long>(OldestSql, new { Known = known }, transaction) > known)
+        {
+            throw new NewerSchemaException(string.Format(
+                CultureInfo.InvariantCulture,
+                "The database has schema version {0}, written by a newer hub; this one knows versions up to {1}. Start the newer hub or restore a backup.",
+                current, known));
+        }
+    }
+
+    /// <summary>What the guards of the steps find.</summary>
+    public static async Task<string[]> ObstaclesAsync(DbTransaction transaction, long current, IEnumerable<Migration> steps)
+    {
+        var found = new List<string>();
+        foreach (var step in steps.Where(step => step.Guard is not null && current >= FirstReleased))
+        {
+            found.AddRange(await transaction.Connection!.QueryAsync<string>(step.Guard!, transaction: transaction, commandTimeout: Seconds));
+        }
+
+        return [.. found];
     }
 }

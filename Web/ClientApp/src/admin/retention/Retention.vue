@@ -7,6 +7,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useLoaded } from '@/shared/pages/useLoaded'
+import HeldData from './HeldData.vue'
 
 /** For each kind of data: how long it is kept, since when there is some, and what the next run deletes. */
 const DAYS = { days: 1, months: 30, years: 365 }
@@ -26,6 +27,7 @@ async function save() {
 
 <template>
   <AdminPage :lead="t('retention.lead')" :data="data" :refusal="refusal" @reload="load">
+    <HeldData v-if="data?.held.length" :held="data.held" @confirmed="load" />
     <section v-if="data" class="card stack">
       <p>
         {{

@@ -5,6 +5,14 @@ const words: typeof zh = {
   next: 'Next run: {at}.',
   soon: "Today's run is not finished, and goes on within minutes.",
   last: 'The last one ended {at} and deleted {n}.',
+  held: {
+    title: 'Older data waits for you',
+    lead: 'It was stored before there were retention rules. None of it is deleted until you confirm.',
+    amount: '{n} in all, of which {due} have expired.',
+    apply: 'Apply the rule',
+    withMedia: 'Pictures and recordings go with their messages.',
+    warning: 'What has expired goes within a day, the rest when its time comes. Make a backup first.',
+  },
   kinds: {
     sessions: 'Expired sessions',
     roomMedia: 'Pictures and recordings in gatherings',

@@ -210,6 +210,7 @@ const words: typeof zh = {
     'backup.restore': 'restored a backup',
     'backup.write': 'made a backup',
     'disclosure.policy': 'Changed the rules for reports',
+    'retention.confirm': 'let a retention rule apply to older data',
     'retention.policy': 'changed how long data is kept',
     'retention.withdraw': 'withdrew consent to sensitive data',
     'partner.add': 'added a partner hub',

@@ -205,6 +205,7 @@ export default {
     'backup.restore': '从备份恢复',
     'backup.write': '生成备份',
     'disclosure.policy': '修改举报规定',
+    'retention.confirm': '确认保留期限也适用于以前的数据',
     'retention.policy': '调整数据保留期限',
     'retention.withdraw': '撤回同意，删除敏感信息',
     'partner.add': '添加往来系统',
