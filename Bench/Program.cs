@@ -17,6 +17,7 @@ using Bench.Pictures;
 using Bench.Posts;
 using Bench.Province;
 using Bench.Reconnect;
+using Bench.Releases;
 using Bench.Scroll;
 using Bench.Search;
 using Bench.Sizing;
@@ -37,5 +38,5 @@ return await new RootCommand("bench: load for the hub")
     FanoutCommand.Create(), PostsCommand.Create(), ConnectionsCommand.Create(), ReconnectCommand.Create(), SummonCommand.Create(), ScrollCommand.Create(),
     SoakCommand.Create(), FaultsCommand.Create(), FuzzCommand.Create(), ProvinceCommand.Create(), JournalCommand.Create(), PicturesCommand.Create(), SearchCommand.Create(),
     CasesCommand.Create(), SlotsCommand.Create(), MonthCommand.Create(), DutiesCommand.Create(), NoonCommand.Create(), OpeningCommand.Create(), StockServer.Create(),
-    SizingCommand.Create(), StatementsCommand.Create(), AudienceProcess.Create(),
+    SizingCommand.Create(), StatementsCommand.Create(), AudienceProcess.Create(), RecordCommand.Create(),
 }.Parse(args).InvokeAsync();

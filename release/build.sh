@@ -24,7 +24,7 @@ for processor in "$@"; do
   mv "$out/published/Silo" "$folder/hub"
 
   cp -r "$root"/{LICENSE,CHANGELOG.md,deploy} "$root"/release/README*.md "$folder"
-  cp "$root/docs/operations.md" "$root/docs/sizing.md" "$folder/docs"
+  cp "$root"/docs/{operations,sizing,upgrading}.md "$folder/docs"
   # Links to what is only in the sources become plain words.
   sed -E '/\]\(docs\/operations/! s/\[([^]]+)\]\([^)]+\)/\1/g' "$root/SECURITY.md" >"$folder/SECURITY.md"
   node "$root/release/components.mjs" "$root" "linux-$processor" "$version" "$folder"
