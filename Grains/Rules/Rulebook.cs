@@ -11,6 +11,7 @@ public static class Rulebook
 {
     // Requests
     public static readonly Refusal Invalid = new("request.invalid", "请求内容不完整或格式有误。", "The request is incomplete or malformed.", 400);
+    public static readonly Refusal NoSuchChoice = new("request.choice", "请从可选项中选择一项。", "Please choose one of the options.", 400);
     public static readonly Refusal Origin = new("request.origin", "请求不是从本系统的页面发出的。", "The request did not come from the hub's own pages.", 403);
     public static readonly Refusal NotSignedIn = new("request.not-signed-in", "请先登录。", "Please sign in first.", 401);
     public static readonly Refusal NotFound = new("request.not-found", "没有找到，或者你无权查看。", "Not found, or you don't have access.", 404);

@@ -31,6 +31,10 @@ public sealed partial class Faults(RequestDelegate next, ILogger<Faults> logger)
         {
             // So did this one, in the middle of the request.
         }
+        catch (BadHttpRequestException fault) when (fault.InnerException is UnnamedValueException unnamed)
+        {
+            await Answers.Refused(Rulebook.Invalid, unnamed.Field, Rulebook.NoSuchChoice).ExecuteAsync(context);
+        }
         catch (BadHttpRequestException fault)
         {
             var refusal = fault.StatusCode == StatusCodes.Status413PayloadTooLarge ? Rulebook.TooLarge : Rulebook.Invalid;
