@@ -115,9 +115,11 @@ public static class DatabaseTrial
             ? new TriedConstruct(Whole, refused, Skipped: true)
             : new TriedConstruct(Whole, await TryAsync(async transaction =>
             {
-                foreach (var script in Migration.All.SelectMany(step => step.Scripts(database.Product)).Prepend(onPostgres ? Apart : "select 1"))
+                string[] first = [onPostgres ? Apart : "select 1", Migrator.VersionTable, Migrator.FloorTable];
+                foreach (var script in first.Concat(Migration.All.SelectMany(step => step.Scripts(database.Product))))
                 {
-                    await lease.Connection.ExecuteAsync(new CommandDefinition(script, transaction: transaction, cancellationToken: cancellation));
+                    await lease.Connection.ExecuteAsync(
+                        new CommandDefinition(script, new { UpgradeFrom = 0L }, transaction, cancellationToken: cancellation));
                 }
 
                 return "ok";

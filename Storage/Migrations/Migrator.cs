@@ -22,7 +22,7 @@ internal static class Migrator
     private const int Attempts = 60;
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private const string VersionTable = """
+    public const string VersionTable = """
         create table if not exists schema_version (
             version bigint not null primary key,
             name text not null,
@@ -30,7 +30,7 @@ internal static class Migrator
         )
         """;
 
-    private const string FloorTable = "create table if not exists schema_floor (version bigint not null primary key, oldest bigint not null)";
+    public const string FloorTable = "create table if not exists schema_floor (version bigint not null primary key, oldest bigint not null)";
 
     private const string CurrentSql = "select coalesce(max(version), 0) from schema_version";
 
