@@ -15,6 +15,23 @@ public sealed class PostgresTransferClockTests(PostgresGrains hub) : TransferClo
 public abstract class TransferClockSuite(GrainsOverStorage hub)
 {
     [Fact]
+    public async Task Somebody_with_a_post_at_each_step_of_a_transfer_agrees_once()
+    {
+        var town = await Town.BuildAsync(hub);
+        await hub.Database.Execute($"update office set member = {town.FromOfficer} where node = {town.To.Id}");
+        await hub.Database.Execute($"insert into office (member, node, role, since) values ({town.FromOfficer}, {town.East.Id}, 'Deputy', 0)");
+        var id = await town.BringAsync(await town.MemberAsync(), TransferState.SourceBranchOk);
+
+        Assert.Equal("transfer.second-officer", (await town.AdvanceAsync(id, town.FromOfficer, TransferState.SourceBranchOk))?.Rule);
+        Town.Ok(await town.AdvanceAsync(id, town.EastOfficer, TransferState.SourceBranchOk));
+
+        // The other branch has nobody else, so its committee decides.
+        Assert.NotNull(await town.AdvanceAsync(id, town.FromOfficer, TransferState.TargetCommitteeReceived));
+        Town.Ok(await town.AdvanceAsync(id, town.WestOfficer, TransferState.TargetCommitteeReceived));
+        Assert.NotNull((await town.CaseAsync(id)).AcceptedAt);
+    }
+
+    [Fact]
     public async Task A_step_is_reminded_then_goes_one_level_up_which_may_act_then()
     {
         var town = await Town.BuildAsync(hub);

@@ -534,6 +534,9 @@ public static class Rulebook
     public static readonly Refusal TransferMember = new("transfer.member", "只有党员可以转接组织关系。", "Only Party members can transfer their membership.", 403);
     public static readonly Refusal TransferOwner = new("transfer.owner", "只有本人可以这样做。", "Only the member may do this.", 403);
     public static readonly Refusal TransferHands = new("transfer.hands", "现在不由你办理这一步。", "You can't do this step at the moment.", 403);
+    public static readonly Refusal TransferTwice = new(
+        "transfer.second-officer", "你已代表转出支部同意，这一步请另一位负责人办理。",
+        "You have agreed for the member's branch, so another officer has to take this step.", 403);
     public static readonly Refusal TransferSelf = new("transfer.self", "不能办理自己的转接，请由其他负责人办理。", "You can't decide your own transfer; another officer has to.", 403);
     public static readonly Refusal TransferState = new("transfer.state", "办理进度已有变化，请刷新后再看。", "This transfer has changed in the meantime. Please reload.");
     public static readonly Refusal TransferClosed = new("transfer.closed", "这件转接已经结束。", "The transfer has ended.");

@@ -41,6 +41,9 @@ public static class TransferRights
 /// <summary>The two lines upward, from the branch to the root, with the officers on them as they are now.</summary>
 internal sealed record TransferMap(IReadOnlyList<NodeRow> Source, IReadOnlyList<NodeRow> Target, IReadOnlyList<Keeper> Officers)
 {
+    /// <summary>Who has agreed for the member's branch. They count once, so later steps are somebody else's wherever there is one.</summary>
+    public string? Agreed { get; private init; }
+
     /// <summary>The committee that issues and receives for a branch: the nearest above it, else what stands above it, else itself.</summary>
     public static int OfficeOf(IReadOnlyList<NodeRow> line)
     {
@@ -60,12 +63,19 @@ internal sealed record TransferMap(IReadOnlyList<NodeRow> Source, IReadOnlyList<
     {
         var line = LineOf(turn);
         var from = turn is TransferTurn.SourceCommittee or TransferTurn.TargetCommittee ? OfficeOf(line) : 0;
-        return line.Skip(from).FirstOrDefault(node => Has(node, member)) ?? line.ElementAtOrDefault(from);
+        return line.Skip(from).FirstOrDefault(node => HasAnother(node.Id, member))
+            ?? line.Skip(from).FirstOrDefault(node => Has(node, member)) ?? line.ElementAtOrDefault(from);
     }
 
     /// <summary>The next node above on which somebody may act; null where there is none.</summary>
     public NodeRow? Above(TransferTurn turn, string node, string? member) =>
         LineOf(turn).SkipWhile(it => it.Id != node).Skip(1).FirstOrDefault(it => Has(it, member));
+
+    /// <summary>An officer from above who stands in for the branch does not speak as the branch.</summary>
+    public TransferMap AgreedBy(string? officer) =>
+        Source.Take(OfficeOf(Source)).Any(node => Officers.Any(o => o.Node == node.Id && o.Member == officer)) ? this with { Agreed = officer } : this;
+
+    public bool HasAnother(string? node, string? member) => Officers.Any(o => o.Node == node && o.Member != member && o.Member != Agreed);
 
     private IReadOnlyList<NodeRow> LineOf(TransferTurn turn) => turn switch
     {

@@ -110,7 +110,7 @@ internal sealed class TransferRules(
         var shown = papers.Any(static p => p is { Slot: PaperSlot.CommitteeLetter, Accepted: not false });
         var refusal = TransferPath.IsClosed(it.State) || HasExpired ? Rulebook.TransferClosed
             : from != it.State ? Rulebook.TransferState
-            : AskHands(by)
+            : AskHands(by) ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? Rulebook.TransferTwice : null)
             ?? (letter.Length > TransferLimits.LetterLength || letter.Any(char.IsControl)
                 || (issues && letter.Length > 0 && validity is < 1 or > TransferLimits.LetterDays)
                 || (issues && letter.Length == 0 && it.Kind == TransferKind.Out)
@@ -205,7 +205,7 @@ internal sealed class TransferRules(
             };
         }
 
-        var desk = map.DeskOf(next.Turn, it.Member);
+        var desk = map.AgreedBy(states.Contains(TransferState.SourceBranchOk) ? by.Member : null).DeskOf(next.Turn, it.Member);
         return Save(
             next with
             {

@@ -219,8 +219,11 @@ public sealed class TransferService(
     {
         var (source, target) = (await queries.Line(it.Source), await queries.Line(it.Target));
         var officers = await offices.Keepers([.. source.Concat(target).Select(static n => n.Id).Distinct()], now, default);
+        var agreed = await database.First<string>(
+            $"select actor from transfer_step where transfer = {it.Id} and action = 'passed' and state = 'SourceBranchOk' order by seq limit 1");
+        var map = new TransferMap(source, target, officers).AgreedBy(agreed);
         return new TransferRules(
-            it, new TransferMap(source, target, officers), await queries.Papers(it.Id), await queries.Standings(it.Id), options.Value, workingDays, calendar, now);
+            it, map, await queries.Papers(it.Id), await queries.Standings(it.Id), options.Value, workingDays, calendar, now);
     }
 
     internal static bool TakesIn(IReadOnlyList<NodeRow> line, string? target) =>
