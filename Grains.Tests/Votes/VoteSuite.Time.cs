@@ -36,6 +36,20 @@ public abstract partial class VoteSuite
         Assert.True((await branch.OnPaper(BranchVotes.Extension, person, 3, 0)).Passed);
     }
 
+    [Fact]
+    public async Task An_outage_past_the_end_of_a_meeting_adds_nothing_to_its_length_or_to_anybodys_attendance()
+    {
+        var meeting = await VotingMeeting.Found(hub, 5, _committee);
+        await meeting.Summon();
+        await meeting.OnSite(..3);
+        await meeting.Restart(after: TimeSpan.FromHours(9));
+
+        Assert.Equal((30, 30), await hub.Database.First<(int, int)>($"""
+            select (closed_at - opened_at) / 60000, (select (max(at) - g.opened_at) / 60000 from attendance_mark where gathering = g.id)
+            from gathering g where id = {meeting.Id}
+            """));
+    }
+
     [Theory]
     [InlineData(60)]
     [InlineData(0)]

@@ -27,6 +27,7 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
     /// <summary>When a device of theirs last went away.</summary>
     public DateTimeOffset? LastSeen { get; set; }
     public DateTimeOffset? FirstIn { get; private set; }
+    public DateTimeOffset LastMarkAt { get; private set; }
     public Excuse? Excuse { get; set; }
     public int Messages { get; set; }
     /// <summary>When this person was last called once more.</summary>
@@ -41,6 +42,7 @@ internal sealed class Attendee(string member, string name, RosterLine? line, boo
     /// <summary>Replays or applies a mark; the union of devices is what the marks already are.</summary>
     public void Apply(AttendanceMark mark)
     {
+        LastMarkAt = mark.At;
         if (mark.Inside && !Inside)
         {
             Inside = true;

@@ -119,13 +119,14 @@ internal sealed partial class Room : ITalk
 
         TellPolls(draft);
         new Voting(this, draft).Beat(OvertimeBegins);
+        var ended = TakeEndInOutage();
         if (_lostToOutage || LacksChair(draft.At))
         {
             EndAsNotHeld(draft);
         }
         else if (draft.At >= EndsAt && Votes.Open is null && !AwaitsNextVote(draft.At))
         {
-            CloseRoom(draft, by: null);
+            CloseRoom(draft, by: null, ended);
         }
         else if (!_warned && draft.At >= EndsAt - RoomLimits.WarnBefore && EndsAt - Terms.OpenedAt > RoomLimits.WarnBefore)
         {
@@ -133,7 +134,7 @@ internal sealed partial class Room : ITalk
         }
     }
 
-    private void EndLog(Draft draft, Actor? by)
+    private void EndLog(Draft draft, Actor? by, DateTimeOffset? ended = null)
     {
         if (Reactions.TakePending() is { Length: > 0 } counters)
         {
@@ -146,22 +147,22 @@ internal sealed partial class Room : ITalk
         }
 
         Write(draft, new Entry(draft.NextSeq, EntryKind.Closed, draft.At, by?.Member));
-        foreach (var mark in Attendance.EndAll(draft.At))
+        foreach (var mark in Attendance.EndAll(ended ?? draft.At))
         {
             draft.Add(mark);
         }
     }
 
-    private void CloseRoom(Draft draft, Actor? by)
+    private void CloseRoom(Draft draft, Actor? by, DateTimeOffset? ended = null)
     {
-        EndLog(draft, by);
+        EndLog(draft, by, ended);
         if (Charter.Trial)
         {
             EndTrial(draft);
             return;
         }
 
-        Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = draft.At });
+        Change(draft, Terms with { State = GatheringState.Closed, ClosedAt = ended ?? draft.At });
         draft.Add(Minutes = MinutesDraft.Write(this));
         draft.Add(new NotJoined());
         draft.Add(new GatheringTouched());
@@ -172,7 +173,7 @@ internal sealed partial class Room : ITalk
     // Opening a room alone, or for a moment, is not a gathering.
     private void RewardAttendance(Draft draft)
     {
-        var length = draft.At - Terms.OpenedAt!.Value;
+        var length = Terms.ClosedAt!.Value - Terms.OpenedAt!.Value;
         var stayed = Attendance.People
             .Where(w => w is { Earns: true, FirstIn: not null } && w.TimeInside(draft.At) >= length * _options.AttendedShare).ToList();
         if (Charter.Type.AttendanceRule() is { } rule && length >= PointRules.ShortestAttended && stayed.Count(static w => w.IsPartyMember) >= PointRules.Company)

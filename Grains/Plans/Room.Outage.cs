@@ -7,6 +7,7 @@ internal sealed partial class Room
 {
     private static readonly TimeSpan TimeToCome = TimeSpan.FromMinutes(1);
     private bool _lostToOutage;
+    private DateTimeOffset? _endedInOutage;
 
     /// <summary>Its whole time has passed before it could open.</summary>
     public void Miss(Draft draft)
@@ -16,7 +17,17 @@ internal sealed partial class Room
     }
 
     /// <summary>An open room is loaded again. If the hub went down as it opened and its time is over, the next beat calls it off.</summary>
-    public void NoteOutage(DateTimeOffset from, DateTimeOffset until) => _lostToOutage =
-        !Charter.Trial && until >= EndsAt && from - Terms.OpenedAt < TimeToCome && Decisions.Count == 0 && Votes.All.Length == 0
-        && Attendance.People.All(who => who.Messages == 0 && (who.FirstIn is null || who.Member == Chair.Member));
+    public void NoteOutage(DateTimeOffset from, DateTimeOffset until)
+    {
+        _endedInOutage = until > EndsAt ? new[] { from, EndsAt }.Max() : null;
+        _lostToOutage = !Charter.Trial && until >= EndsAt && from - Terms.OpenedAt < TimeToCome && Decisions.Count == 0 && Votes.All.Length == 0
+            && Attendance.People.All(who => who.Messages == 0 && (who.FirstIn is null || who.Member == Chair.Member));
+    }
+
+    /// <summary>A room whose time ran out during an outage has ended then, unless somebody has come or gone since.</summary>
+    private DateTimeOffset? TakeEndInOutage()
+    {
+        (var end, _endedInOutage) = (_endedInOutage, null);
+        return end is null || Attendance.People.Any(who => who.LastMarkAt > end) ? null : end;
+    }
 }
