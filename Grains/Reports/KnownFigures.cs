@@ -32,7 +32,7 @@ internal static partial class KnownFigures
         new("becameKeyStaff", "成为骨干的党员人数", "the number of members who became key staff", "双培养|骨干|keystaff", "培养|成|业务|became"),
         new("joint", "联合党支部数", "the number of joint branches", "联合党?支部|jointbranches"),
         new("staff", "员工人数", "the number of staff", "员工|职工|staff|employees", "企业"),
-        new("registered", "党员人数", "the number of members", "党员|成员|人|members|people|headcount", "正式|full"),
+        new("registered", "党员人数", "the number of members", "党员|成员|同志|人|members|people|headcount", "正式|full"),
     ];
 
     /// <summary>What the question asks for, and where the catalogue has it. Null: the hub has no answer to it.</summary>

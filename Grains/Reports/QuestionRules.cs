@@ -43,7 +43,7 @@ public static partial class QuestionRules
     };
 
     // Equipment, needs and opinions can be about pictures or notes without asking for any.
-    [GeneratedRegex(@"视频会议|电脑|设备|经费|费用|预算|建议|意见|困难|负担|够用|需要(多少|几)|equipment|budget|\bcost|suggest", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"视频会议|电脑|设备|经费|费用|预算|建议|意见|困难|负担|够用|需要|equipment|budget|\bcost|suggest", RegexOptions.IgnoreCase)]
     private static partial Regex Matter();
 
     [GeneratedRegex(@"附|上传|提供|提交|报送|上报|发送|佐证|截图|\b(attach|upload|send|submit|provide|proof)", RegexOptions.IgnoreCase)]
