@@ -34,5 +34,5 @@ public sealed class NewerSchemaException : Exception
 
 /// <summary>A step of the upgrade would destroy something that is still running. Nothing was changed.</summary>
 public sealed class UpgradeBlockedException(IEnumerable<string> obstacles) : Exception(
-    $"The upgrade would drop the ballots of running votes: {string.Join("; ", obstacles)}. "
+    $"The upgrade would lose the ballots of running votes: {string.Join("; ", obstacles)}. "
     + "Nothing was changed. Run the earlier release until they are closed, then upgrade.");

@@ -49,12 +49,14 @@ internal static class DuesLock
     }
 
     /// <summary>Anybody can hand in a declaration, so an officer who accepts one and gives its author a post may be that author.</summary>
-    public static Changes AfterAppointment(string member, string officer, DateTimeOffset now) => new Changes().May(Open(
-        $"""
-        (select subject from organisation_change where subject = {member} and version = 0 and cause = 'declared' and actor = {officer}
-            and not exists (select 1 from dues_request where member = {member} and kind = 'Identity'))
-        """,
-        officer, now));
+    public static Changes AfterAppointment(string member, string officer, DateTimeOffset now)
+    {
+        Sql members = $"""
+            (select subject from organisation_change where subject = {member} and version = 0 and cause = 'declared' and actor = {officer}
+                and not exists (select 1 from dues_request where member = {member} and kind = 'Identity'))
+            """;
+        return new Changes().May(Open(members, officer, now));
+    }
 
     private static Sql Close(Sql members, DateTimeOffset now) =>
         $"update dues_request set state = 'Closed', decided_at = {now} where member in {members} and {Locks}";

@@ -111,10 +111,11 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch
             return $"{Sql.Names(row)}.predates_retention = 1";
         }
 
-        return version < RulesSince ? (Sql)$"1 = 1" : $"""
+        Sql earlier = $"""
             {Sql.Names(row)}.{Sql.Names(stored)} < (
                 select applied_at from schema_version where version = {RulesSince} and not exists (select 1 from schema_floor where version = 1))
             """;
+        return version < RulesSince ? (Sql)$"1 = 1" : earlier;
     }
 
     private async Task<Kept> KeptOf(DataKind kind, DateTimeOffset now, bool hasRules)

@@ -87,10 +87,11 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
             : row.IsOurs(by) ? changes : changes.Audit(VenueActions.Cancel, row.Node, row.Venue);
     });
 
-    public Task RecountDeadlines() => new StoredDeadline($"venue_booking", $"held_until", $"at", $"state = 'Held'")
+    public Task RecountDeadlines()
     {
-        Latest = $"(select min(t.starts_at) from venue_time t where t.booking = venue_booking.id)",
-    }.Recount(database, days, HeldDays);
+        Sql begins = $"(select min(t.starts_at) from venue_time t where t.booking = venue_booking.id)";
+        return new StoredDeadline($"venue_booking", $"held_until", $"at", $"state = 'Held'") { Latest = begins }.Recount(database, days, HeldDays);
+    }
 
     public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
