@@ -11,11 +11,12 @@ public sealed class MinutesTalk(HubDatabase database, LogQueries log, MeetingLog
 {
     private const int MaxTopPosts = 5;
 
-    public async Task<Talk> Of(GatheringCharter meeting, MinutesBody body, string reader)
+    /// <param name="isOfficer">The members' copy singles no message out, unless the minutes were stored so.</param>
+    public async Task<Talk> Of(GatheringCharter meeting, MinutesBody body, string reader, bool isOfficer)
     {
         var (messages, speakers) = await database.First<(int, int)>(
             $"select count(*), count(distinct author) from message where gathering = {meeting.Id} and kind = 'Message'");
-        var mayRead = !meeting.Type.IsLife() || (body.TopPosts is not null && await logs.Ask(meeting.Id, reader) is null);
+        var mayRead = body.TopPosts is null ? isOfficer && !meeting.Type.IsLife() : await logs.Ask(meeting.Id, reader) is null;
         return new Talk(body.Messages ?? messages, body.Speakers ?? speakers, mayRead ? await Top(meeting.Id, body.TopPosts) : []);
     }
 

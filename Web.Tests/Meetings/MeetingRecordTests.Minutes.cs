@@ -137,7 +137,10 @@ public sealed partial class MeetingRecordTests
         await CatchUp(id, Member, Twenty, "catch-up.closed");
         await CatchUp(id, Secretary, Twenty, "catch-up.closed");
         Assert.Equal(("caughtUp", 1, 2), ($"{await Read(Member, $"{id}/mark", "mark")}", Present(await Read(Member, id, "counts")), await PointsFor(id, Member)));
-        hub.Clock.Advance(TimeSpan.FromDays(30));
+        var closed = DateTimeOffset.FromUnixTimeMilliseconds((await Read(Member, id, "closedAt")).GetInt64());
+        hub.Clock.Advance(HubCalendar.Usual.LastMoment(closed, 30).AddMinutes(-5) - Now);
+        await CatchUp(id, Other, Twenty, "catch-up.unread");
+        hub.Clock.Advance(TimeSpan.FromMinutes(6));
         await CatchUp(id, Other, Twenty, "catch-up.closed");
     }
 

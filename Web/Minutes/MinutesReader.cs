@@ -54,7 +54,7 @@ public sealed class MinutesReader(
             return new MinutesListView([], null, false, false, false);
         }
 
-        var talk = await talks.Of(meeting.Charter, versions[0].Body, entrance.Actor.Member);
+        var talk = await talks.Of(meeting.Charter, versions[0].Body, entrance.Actor.Member, entrance.Officer);
         return new MinutesListView(
             await Task.WhenAll(versions.Select(version => View(entrance, version, talk))), await Content(meeting),
             PlanRules.MayArrange(meeting.Charter, entrance.Actor), entrance.Officer && PublishedDecisions.AppliesTo(meeting),
@@ -64,7 +64,7 @@ public sealed class MinutesReader(
     public async Task<MinutesView> View(Entrance entrance, MinutesVersion version, Talk? talk = null)
     {
         var (body, record) = (version.Body, await RecordOf(entrance.Gathering, version));
-        talk ??= await talks.Of(entrance.Gathering.Charter, body, entrance.Actor.Member);
+        talk ??= await talks.Of(entrance.Gathering.Charter, body, entrance.Actor.Member, entrance.Officer);
         return new MinutesView(
             version.Version, version.At, record.Counts with { Eligible = body.Counts.Eligible }, body.OpenedAt, body.ClosedAt,
             await People(entrance, record), await minutes.Quotes(entrance.Id, record), body.Remarks, version.SignedByName, version.SignedAt,
