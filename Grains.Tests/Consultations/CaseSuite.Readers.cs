@@ -58,12 +58,15 @@ public abstract partial class CaseSuite
     }
 
     [Fact]
-    public async Task The_first_committee_of_an_imported_branch_answers_at_once_but_not_after_a_reset()
+    public async Task A_first_committee_answers_only_those_who_were_imported_with_it_and_nobody_after_a_reset()
     {
         _branch = Node(_committee, "新支部", NodeKind.Branch);
         await WriteAsync(RosterPlan.Empty with { Nodes = [_branch] });
         _member = (await PeopleAsync(("冯小雨", _branch, null)))[0];
-        var secretary = await ImportedAsync(_branch, Role.Secretary);
+        var along = Scene.Person(_branch.Id, "冯小雪");
+        var secretary = await ImportedAsync(_branch, Role.Secretary, along);
+        Assert.False(await ReadsQuestionAsync(secretary, await QuestionAsync()));
+        _member = (await Get<IOrganisationStore>().Actor(along.Id, default))!;
         var id = await QuestionAsync();
         Assert.True(await ReadsQuestionAsync(secretary, id));
 
@@ -133,12 +136,12 @@ public abstract partial class CaseSuite
     }
 
     /// <summary>The committee's secretary imports an officer, and somebody uses the code.</summary>
-    private async Task<Actor> ImportedAsync(RosterNode node, Role role)
+    private async Task<Actor> ImportedAsync(RosterNode node, Role role, params RosterMember[] along)
     {
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
         var person = Scene.Person(node.Id, "郑某") with { CredentialHash = "code", MustChange = true };
         await new RosterWriter(hub.Database, hub.Clock).ImportAsync(
-            new([], [person], [new(person.Id, role, node.Id)]), new RosterAct(_above.Member));
+            new([], [person, .. along], [new(person.Id, role, node.Id)]), new RosterAct(_above.Member));
         await Get<AccountService>().Change(person.Id, "code", "password", "", default);
         return (await Get<IOrganisationStore>().Actor(person.Id, default))!;
     }

@@ -11,15 +11,17 @@ namespace Grains.Accounts;
 /// </summary>
 internal sealed class ThreadAccess
 {
+    private const string Anybody = "*";
+
     private static readonly string[] DeskRoles = [.. Rights.DeskRoles.Select(static role => role.ToString())];
 
     private readonly Dictionary<string, Doubt> _doubts;
     private readonly Dictionary<(string Thread, string Member), DateTimeOffset> _admitted;
-    private readonly HashSet<(string Member, string Node)> _established;
+    private readonly HashSet<(string Member, string Node, string Asker)> _established;
 
     private ThreadAccess(
         IEnumerable<Doubt> doubts, IEnumerable<(string Thread, string Member, DateTimeOffset At)> admitted,
-        IEnumerable<(string, string)> established)
+        IEnumerable<(string, string, string)> established)
     {
         _doubts = doubts.DistinctBy(static it => it.Member).ToDictionary(static it => it.Member);
         _admitted = admitted.ToDictionary(static it => (it.Thread, it.Member), static it => it.At);
@@ -29,15 +31,17 @@ internal sealed class ThreadAccess
     public static async Task<ThreadAccess> Read(
         HubDatabase database, string[] threads, IEnumerable<string> people, CancellationToken cancellation)
     {
+        string[] everybody = [.. people.Distinct()];
         var doubts = await database.Query<Doubt>($"""
             select r.member, r.barred as issuer, r.at, case when r.state = 'Refused' or {DuesLock.IsReset} then 1 else 0 end as is_reset
             from dues_request r join member m on m.id = r.member left join credential c on c.member = r.member
-            where r.member in {people.Distinct().ToArray()} and {DuesLock.Locks} order by r.at desc
+            where r.member in {everybody} and {DuesLock.Locks} order by r.at desc
             """, cancellation);
         var admitted = await database.Query<(string, string, DateTimeOffset)>(
             $"select thread, member, at from thread_reader where thread in {threads}", cancellation);
         string[] firstCodes = [.. doubts.Where(static it => !it.IsReset).Select(static it => it.Member)];
-        var established = firstCodes is [] ? [] : await database.Query<(string, string)>(Established(firstCodes), cancellation);
+        var established = firstCodes is [] ? []
+            : await database.Query<(string, string, string)>(Established(firstCodes, everybody), cancellation);
         return new ThreadAccess(doubts, admitted, established);
     }
 
@@ -68,20 +72,24 @@ internal sealed class ThreadAccess
 
     /// <summary>Whether an account may open a thread through its post at the node.</summary>
     /// <param name="readsAnyway">Whether an officer reads the thread through their own account.</param>
-    public bool TrustsOfficer(string thread, DateTimeOffset begun, string member, string node, Func<string, bool> readsAnyway) =>
+    public bool TrustsOfficer(string thread, DateTimeOffset begun, string asker, string member, string node, Func<string, bool> readsAnyway) =>
         !_doubts.TryGetValue(member, out var doubt) || Admits(thread, member) || readsAnyway(doubt.Issuer)
-        || (doubt.At <= begun && _established.Contains((member, node)));
+        || (doubt.At <= begun && (_established.Contains((member, node, Anybody)) || _established.Contains((member, node, asker))));
 
     private bool IsInSameHands(string member, DateTimeOffset since) => !_doubts.TryGetValue(member, out var doubt) || doubt.At <= since;
 
-    // Somebody whom the members elected is no invention. And without its first committee, a branch would be answered from above anyway.
-    private static Sql Established(string[] members) => $"""
-        select o.member, o.node from office o
-        where o.member in {members} and o.role in {DeskRoles} and (o.election is not null or not exists (
+    // Somebody whom the members elected is no invention. A first committee answers those whose accounts came with its own, from the
+    // same hands: there is nobody else whom they could ask.
+    private static Sql Established(string[] members, string[] askers) => $"""
+        select member, node, cast({Anybody} as text) from office where member in {members} and role in {DeskRoles} and election is not null
+        union all
+        select o.member, o.node, asker.id from office o join member asker on asker.created_at = o.since
+        where o.member in {members} and asker.id in {askers} and o.role in {DeskRoles}
+            and not exists (select 1 from membership s where s.member = asker.id and s.kind = 'Home' and s.until is not null) and not exists (
             select 1 from office other left join credential c on c.member = other.member
             where other.node = o.node and other.role in {DeskRoles} and (other.since < o.since or (
                 other.since = o.since and c.must_change = 0
-                and not exists (select 1 from dues_request r where r.member = other.member and r.kind = 'Identity')))))
+                and not exists (select 1 from dues_request r where r.member = other.member and r.kind = 'Identity'))))
         """;
 
     [method: ExplicitConstructor]

@@ -71,7 +71,7 @@ public sealed partial class CaseFile
     private IEnumerable<CaseOfficer> DeskAt(string node) => _lines.At(node).Where(it => Terms.Roles.Contains(it.Role) && MayRead(it));
 
     private bool MayRead(CaseOfficer officer) => !IsInvolved(officer) && (Row.Kind == CaseKind.Suggestion
-        || _lines.Access.TrustsOfficer(Id, Row.FiledAt, officer.Member, officer.Node, issuer => SitsAt(officer.Node, issuer)));
+        || _lines.Access.TrustsOfficer(Id, Row.FiledAt, Row.Filer, officer.Member, officer.Node, issuer => SitsAt(officer.Node, issuer)));
 
     /// <summary>Somebody can be made a party before they first sign in. A suggestion is made in the open.</summary>
     private bool IsTrustedParty => By.Actor is not { Member: var member } || Row.Kind == CaseKind.Suggestion

@@ -22,7 +22,7 @@ internal sealed class CaseLines(
     public ThreadAccess Access => access;
 
     public static async Task<CaseLines> Read(
-        HubDatabase database, CaseCaller by, string[] cases, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
+        HubDatabase database, CaseCaller by, CaseRow[] cases, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
     {
         var paths = await database.Query<string>($"select path from node where id in {desks.Distinct().ToArray()}", cancellation);
         string[] ids = [.. paths.SelectMany(KeeperLine.Of).Distinct()];
@@ -33,11 +33,11 @@ internal sealed class CaseLines(
             """, cancellation);
         var everHeld = await database.Query<(string Member, Role Role)>(
             $"select distinct member, role from office where member in {officers.Select(static it => it.Member).Distinct().ToArray()}", cancellation);
-        var people = officers.Select(static it => it.Member).Append(by.Actor?.Member ?? "");
+        var people = officers.Select(static it => it.Member).Concat(cases.Select(static it => it.Filer)).Append(by.Actor?.Member ?? "");
         return new CaseLines(
             nodes.ToDictionary(static it => it.Id), officers.OrderBy(static it => it.Role).ToLookup(static it => it.Node),
             everHeld.ToLookup(static it => it.Member, static it => it.Role),
-            await ThreadAccess.Read(database, cases, people, cancellation));
+            await ThreadAccess.Read(database, Array.ConvertAll(cases, static it => it.Id), people, cancellation));
     }
 
     /// <summary>What a text may call the officer. Posts that have ended count, or giving one up would open the case to its holder.</summary>

@@ -38,7 +38,7 @@ public sealed class CaseStore(HubDatabase database, IEnumerable<ICaseKind> kinds
             select file, version, at, outcome, findings, decision, rule, remedy, officer, officer_name, node_name from case_answer where file in {ids} order by file, version
             """, cancellation)).ToLookup(static it => it.File);
         var lines = await CaseLines.Read(
-            database, by, ids, rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }), now, cancellation);
+            database, by, [.. rows.Values], rows.Values.SelectMany(static it => new[] { it.Node, it.Above ?? it.Node }), now, cancellation);
         List<CaseFile> files =
         [
             .. ids.Where(rows.ContainsKey)

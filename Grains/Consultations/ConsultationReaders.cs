@@ -36,7 +36,7 @@ internal sealed class ConsultationReaders
             return _access.TrustsParty(it.Id, it.OpenedAt, reader, ReadsAnyway);
         }
 
-        return WasAsked(it, reader) && _access.TrustsOfficer(it.Id, it.OpenedAt, reader, it.Node, ReadsAnyway);
+        return WasAsked(it, reader) && _access.TrustsOfficer(it.Id, it.OpenedAt, it.Member, reader, it.Node, ReadsAnyway);
 
         bool ReadsAnyway(string officer) =>
             WasAsked(it, officer) && _posts[it.Node].Any(post => post.Member == officer && post.EndedAt is null);

@@ -24,19 +24,19 @@ async function share(requestId: string) {
 
 <template>
   <p v-for="it in officers" :key="it.member" class="spread small" data-testid="consultation-newcomer">
-    <span class="quiet">{{ t('ask.share.line', { name: it.name, role: term('role', it.role) }) }}</span>
+    <span class="quiet">{{ t('ask.newcomer.line', { name: it.name, role: term('role', it.role) }) }}</span>
     <button type="button" class="button slim" data-testid="consultation-share" @click="chosen = it">
-      {{ t('ask.share.allow') }}
+      {{ t('ask.newcomer.allow') }}
     </button>
   </p>
   <FormSheet
     v-if="chosen"
-    :title="t('ask.share.allow')"
+    :title="t('ask.newcomer.allow')"
     :confirm="t('act.confirm')"
     testid="share-confirm"
     :run="share"
     @close="chosen = undefined"
   >
-    <p>{{ t('ask.share.warning', { name: chosen.name }) }}</p>
+    <p>{{ t('ask.newcomer.warning', { name: chosen.name }) }}</p>
   </FormSheet>
 </template>

@@ -7,7 +7,7 @@ const words: typeof zh = {
   who: 'Who answers',
   locked:
     'An officer has seen your sign-in code. Earlier questions and cases may stay hidden until another one confirms that it’s you.',
-  share: {
+  newcomer: {
     line: '{name} ({role}) can’t see this question',
     allow: 'Let them read it',
     warning:

@@ -4,7 +4,7 @@ export default {
   noDesk: '所在组织还没有登记班子成员，暂时不能咨询。',
   who: '由谁答复',
   locked: '你的登录码经过别人的手。另一位负责人确认是你本人之前，以前的咨询和诉求可能不显示。',
-  share: {
+  newcomer: {
     line: '{name}（{role}）看不到这件咨询',
     allow: '同意查看',
     warning:
