@@ -30,6 +30,17 @@ public sealed class AuditRouteTests(HubServer hub) : IClassFixture<HubServer>
     };
 
     [Fact]
+    public async Task A_look_is_noted_also_where_what_was_asked_for_holds_U0000()
+    {
+        using var officer = await hub.CallAsync(Tenant.Officer);
+        var before = await CountAsync("audit.look");
+
+        (await officer.GetAsync("/api/audit?kind=a%00b")).Expect(HttpStatusCode.OK);
+
+        Assert.Equal(before + 1, await CountAsync("audit.look"));
+    }
+
+    [Fact]
     public async Task Every_route_that_shows_an_officer_names_of_others_is_on_record()
     {
         var scene = await Matrix.Scene.SetAsync(hub);
