@@ -8,8 +8,8 @@ namespace Web.Tests.Matrix;
 /// <summary>The enterprise's contact, with a filing, a selection and an attestation that wait. They share one id.</summary>
 public static class ContactScene
 {
-    private const string Id = "ec-matrix";
-    private const string Link = "MatrixContactLink-0123";
+    public const string Id = "ec-matrix";
+    public const string Link = "MatrixContactLink-0123";
     private const string Enterprise = OrganisationScene.Enterprise;
 
     public static bool IsOf(string row) =>
