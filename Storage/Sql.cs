@@ -36,8 +36,8 @@ public sealed class Sql
             bool yes => yes.Bit(),
             int number => (long)number,
             Enum name => name.ToString(),
-            // PostgreSQL takes no text with a zero character. An id with one in it names nothing.
-            string text => text.Replace('\0', '\uFFFD'),
+            string text => WithoutZero(text),
+            IEnumerable<string?> texts when texts.Any(HasZero) => new ListParameter(texts.Select(WithoutZero).ToArray()),
             IEnumerable list and not byte[] => new ListParameter(list),
             _ => value,
         });
@@ -76,6 +76,12 @@ public sealed class Sql
 
         return (Shape.Named, values);
     }
+
+    private static bool HasZero(string? text) => text?.Contains('\0', StringComparison.Ordinal) == true;
+
+    // PostgreSQL takes no text with a zero character, and its refusal can spoil the prepared statement for the next caller
+    // (npgsql/npgsql#6391). An id with one in it names nothing.
+    private static string? WithoutZero(string? text) => text?.Replace('\0', '\uFFFD');
 
     /// <summary>
     /// The values behind <c>in {list}</c> as one parameter, so that a statement reads the same however many they are: an array

@@ -1,4 +1,6 @@
 using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Storage;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
@@ -137,6 +139,16 @@ public sealed class SecurityTests(TalkativeHub hub)
         {
             Assert.InRange((int)(await officer.PostAsync(path, Body)).Status, 400, 404);
         }
+    }
+
+    [Fact]
+    public async Task A_sign_that_no_database_holds_finds_nothing_in_a_list_and_spoils_nothing_else()
+    {
+        string[] ids = ["b\0", Tenant.Branch];
+
+        var found = await hub.Services.GetRequiredService<HubDatabase>().Query<string>($"select id from node where id in {ids}");
+
+        Assert.Equal([Tenant.Branch], found);
     }
 
     [Fact]
