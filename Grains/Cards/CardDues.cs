@@ -53,7 +53,8 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
             where d.card = {card.Id} and {reader.Member} in (d.entered_by, {card.Member})
                 and {Accounts.ThreadAccess.IsInSameHands(reader.Member, $"d.at")}
             """, cancellation)).ToDictionary(static it => it.Month, static it => (long?)it.Fen);
-        return [.. (await cards.Months(card, now, cancellation)).Select(it => it with { Fen = noted.GetValueOrDefault(it.Month) })];
+        var months = await cards.Months(card, now, cancellation);
+        return [.. months.Select(it => noted.TryGetValue(it.Month, out var fen) ? it with { Fen = fen, Paid = true } : it)];
     }
 
     private Refusal? Ask(Actor by, Card card, EnterCardDues asked, DateTimeOffset now)

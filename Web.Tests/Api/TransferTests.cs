@@ -274,6 +274,7 @@ public sealed class TransferTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Equal((500, 500), (FenOf(await NoteAsync(month, 500)), FenOf(await NoteAsync(month, 500))));
         (await NoteAsync(month, 600)).Expect(HttpStatusCode.BadRequest, "card.dues");
         Assert.Equal((500, null), (FenOf(await member.GetAsync($"/api/cards/{id}")), FenOf(await home.GetAsync($"/api/cards/{id}"))));
+        Assert.True((await host.GetAsync($"/api/cards/{id}")).Json.GetProperty("months")[0].GetProperty("paid").GetBoolean());
 
         Task<Reply> NoteAsync(string? of, int fen) =>
             host.PostAsync($"/api/cards/{id}/dues", $$"""{"requestId":"{{Moves.Request()}}","month":"{{of}}","fen":{{fen}}}""");
