@@ -30,7 +30,10 @@ internal sealed class FaultLog : ILoggerProvider, ILogger
         LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
     {
         var line = IsEnabled(logLevel) ? $"{formatter(state, exception)} {exception}" : "";
-        if (logLevel >= LogLevel.Error || line.Contains("Exception", StringComparison.Ordinal))
+        // Kestrel's own warning about a connection that ends after its answer (dotnet/aspnetcore#52324).
+        var isKestrels = line.StartsWith("Connection processing ended abnormally", StringComparison.Ordinal)
+            && line.Contains("Reading is already in progress", StringComparison.Ordinal);
+        if (logLevel >= LogLevel.Error || (line.Contains("Exception", StringComparison.Ordinal) && !isKestrels))
         {
             _lines.Enqueue(line);
         }
