@@ -85,7 +85,7 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
             """),
         new("gatherings", "应到名单", ["roster_line"], """
             select g.topic, g.node_name as organisation, g.opens_at, r.name, r.unit, r.category, r.relation, r.expected, r.eligible,
-                r.not_joined
+                case when r.not_joined = 0 then 0 else 1 end as not_joined
             from roster_line r join gathering g on g.id = r.gathering where r.member = @Member order by g.opens_at
             """),
         new("attendance", "进出记录", ["attendance_mark"], """
