@@ -106,9 +106,10 @@ public sealed class Restore
 
         await Migrator.RunAsync(database, transaction, [.. Migration.All.Take(then.Version)], cancellation);
         await LoadTablesAsync(database, transaction, cancellation);
-        await LoadMediaAsync(database, transaction, now, cancellation);
         await transaction.Execute($"update audit_head set id = {_manifest.AuditPosition}, hash = {_manifest.AuditHead}");
         var steps = await Migrator.RunAsync(database, transaction, Migration.Unguarded, cancellation);
+        // Media are written as this version writes them, so they need its schema.
+        await LoadMediaAsync(database, transaction, now, cancellation);
         LostSecrets[] lost = [.. _lost.Select(static it => new LostSecrets(it.Key, it.Value))];
         foreach (var statement in Afterwards(await Schema.ReadAsync(database, transaction), lost, now).Append(Backup.Record(_manifest, path, TimeSpan.Zero)))
         {

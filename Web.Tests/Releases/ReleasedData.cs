@@ -21,14 +21,20 @@ internal sealed class ReleasedData : IAsyncDisposable
 
     public StorageOptions Storage { get; private set; } = new();
 
-    public Readings Readings { get; private set; } = new(default, []);
+    public Readings Readings { get; set; } = new(default, []);
 
     public static async Task<ReleasedData> OfAsync(string release)
+    {
+        var data = await EmptyAsync();
+        data.Readings = await new Release(release).UnpackAsync(data.Storage.Data, data.Storage.Postgres);
+        return data;
+    }
+
+    public static async Task<ReleasedData> EmptyAsync()
     {
         var data = new ReleasedData();
         var postgres = TestDatabase.OnPostgres ? await (await PostgresServer.SharedAsync()).CreateDatabaseAsync() : null;
         data.Storage = new StorageOptions { Data = data._folder["data"], Postgres = postgres };
-        data.Readings = await new Release(release).UnpackAsync(data.Storage.Data, postgres);
         return data;
     }
 

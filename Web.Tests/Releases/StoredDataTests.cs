@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Bench.Releases;
 using Storage;
+using Web.Tests.Commands;
 
 namespace Web.Tests.Releases;
 
@@ -58,6 +59,39 @@ public sealed partial class StoredDataTests
         }
     }
 
+    [Theory]
+    [MemberData(nameof(ContractTests.Releases), MemberType = typeof(ContractTests))]
+    public async Task A_backup_from_before_the_upgrade_restores_whole_with_its_media(string release)
+    {
+        using var folder = new TemporaryFolder();
+        await using var data = await ReleasedData.OfAsync(release);
+        await using var restored = await ReleasedData.EmptyAsync();
+        var key = Path.Combine(data.Storage.Data, "hub.key");
+
+        Assert.Equal(0, (await data.RunAsync("backup", folder["old.zip"])).Code);
+        var (code, said) = await restored.RunAsync("restore", folder["old.zip"], "--key-file", key);
+
+        Assert.True(code == 0, said);
+        restored.Readings = data.Readings;
+        await restored.StartAsync();
+        Assert.DoesNotContain(await restored.DifferencesAsync(), it => !Corrected().IsMatch($"{release} {it}"));
+    }
+
+    [Fact]
+    public async Task Signed_minutes_get_no_mark_for_somebody_who_has_never_signed_in()
+    {
+        await using var data = await ReleasedData.OfAsync(ReleasedData.First);
+        await data.ExecuteAsync($"update credential set must_change = 1");
+        await data.ExecuteAsync($"delete from session");
+        await data.ExecuteAsync($"delete from participation where kind = 'login'");
+
+        await using var database = await HubDatabase.OpenAsync(data.Storage);
+
+        Assert.Equal([2L], await database.Query<long>($"""
+            select distinct l.not_joined from roster_line l join gathering g on g.id = l.gathering where g.state = 'Signed' and l.expected = 1
+            """));
+    }
+
     private static IEnumerable<string> Lost(Dictionary<string, string[]> before, Dictionary<string, string[]> after) =>
         from column in before
         let kept = after.GetValueOrDefault(column.Key)?.CountBy(static it => it).ToDictionary()
@@ -72,7 +106,7 @@ public sealed partial class StoredDataTests
     [GeneratedRegex("""^0021.*\.type was "democraticLife" and is "organisationalLife"$|^0096.*\.disputeUntil was \d+ and is \d+99999$""")]
     private static partial Regex Corrected();
 
-    /// <summary>Media and the times of coming after a year, and the log of a 生活会 after 30 days.</summary>
-    [GeneratedRegex(@"^/api/media/|Life0*/log:|/roster \.lines\[\]\.firstInAt ")]
+    /// <summary>Media and the times of coming after a year, and the log of a 生活会 with its named ballots after 30 days.</summary>
+    [GeneratedRegex(@"^/api/media/|Life0*/(log|polls/named/ballots):|/roster \.lines\[\]\.firstInAt ")]
     private static partial Regex ExpiredByItsOwnRules();
 }
