@@ -127,6 +127,7 @@ public abstract partial class RecordsSuite
         [
             "主题党日需要多少经费", "下次党课想安排几个小时", "支部有多少人想学英语", "党费返还款还缺多少", "走访了几户困难群众", "活动室能坐多少人",
             "提高到会率需要多少经费", "视频会议设备有几套", "支部有多少台笔记本电脑", "活动室是否需要照片墙", "How much money does the theme day need?",
+            "请提供照片墙的尺寸", "请报送笔记本电脑的型号", "请提供视频会议室的地址",
         ];
         foreach (var kind in new[] { QuestionKind.Text, QuestionKind.Number })
         {

@@ -22,7 +22,7 @@ public static partial class QuestionRules
             return Rulebook.FormText;
         }
 
-        if (Proof().IsMatch(text) && (!Matter().IsMatch(text) || Demand().IsMatch(text)))
+        if (Proof().IsMatch(Things().Replace(text, " ")) && (!Matter().IsMatch(text) || Demand().IsMatch(text)))
         {
             return Rulebook.FormProof;
         }
@@ -41,6 +41,10 @@ public static partial class QuestionRules
                 : Payments.Money.Parse(text) is { } fen ? Payments.Money.Yuan(fen).ToString("0.##", CultureInfo.InvariantCulture) : null,
         var text => PlainText.CodePoints(text) is > 0 and <= TextMost ? text : null,
     };
+
+    // Things that are only named after pictures or notes.
+    [GeneratedRegex(@"(照片|相片|图片)(墙|框|展板|打印机)|视频(会议|监控|设备)|笔记本电脑|\b(photo|picture) (wall|frame)", RegexOptions.IgnoreCase)]
+    private static partial Regex Things();
 
     // Equipment, needs and opinions can be about pictures or notes without asking for any.
     [GeneratedRegex(@"视频会议|电脑|设备|经费|费用|预算|建议|意见|困难|负担|够用|需要|equipment|budget|\bcost|suggest", RegexOptions.IgnoreCase)]
