@@ -50,6 +50,20 @@ public abstract partial class VoteSuite
             """));
     }
 
+    [Fact]
+    public async Task Nobody_has_left_early_whom_an_outage_cut_off_until_the_end()
+    {
+        var meeting = await VotingMeeting.Found(hub, 5, _committee);
+        await meeting.Summon();
+        await meeting.Enter(..3);
+        await meeting.Restart(after: TimeSpan.FromHours(9));
+
+        Assert.Equal([0, 0, 0], await hub.Database.Query<int>($"""
+            select (g.closed_at - m.at) / 60000 from gathering g join attendance_mark m on m.gathering = g.id
+            where g.id = {meeting.Id} and m.inside = 0
+            """));
+    }
+
     [Theory]
     [InlineData(60)]
     [InlineData(0)]

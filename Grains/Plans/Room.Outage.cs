@@ -19,7 +19,10 @@ internal sealed partial class Room
     /// <summary>An open room is loaded again. If the hub went down as it opened and its time is over, the next beat calls it off.</summary>
     public void NoteOutage(DateTimeOffset from, DateTimeOffset until)
     {
-        _endedInOutage = until > EndsAt ? new[] { from, EndsAt }.Max() : null;
+        // A hall goes on without the hub. But whoever was cut off on a phone has not left early: their meeting ended there.
+        var isCutOff = Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
+        var lastAlive = Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
+        _endedInOutage = until <= EndsAt ? null : isCutOff || lastAlive > EndsAt ? lastAlive : EndsAt;
         _lostToOutage = !Charter.Trial && until >= EndsAt && from - Terms.OpenedAt < TimeToCome && Decisions.Count == 0 && Votes.All.Length == 0
             && Attendance.People.All(who => who.Messages == 0 && (who.FirstIn is null || who.Member == Chair.Member));
     }
