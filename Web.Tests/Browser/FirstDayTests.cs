@@ -66,7 +66,8 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await Expect(secretary.At("invite-below").GetByRole(AriaRole.Link)).ToHaveCountAsync(40);
 
         // The slips are those of the branches' secretaries.
-        await InviteAndMeetAsync(secretary, slips: 40, bySlip: NameOf(50), byCode: (NameOf(1_234), PhoneOf(1_234)), expected: 2_000);
+        await InviteAndMeetAsync(
+            secretary, slips: 40, bySlip: NameOf(50), byCode: (NameOf(1_234), PhoneOf(1_234)), expected: 2_000, isSecretary: true);
     }
 
     private static string NameOf(int nth) => $"{"赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦许何"[nth % 20]}{"春夏秋冬山川江海云林"[nth / 20 % 10]}{"安宁康平明亮远航文武"[nth / 200]}";
@@ -129,7 +130,8 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await LookAsync(secretary, "invite");
     }
 
-    private async Task InviteAndMeetAsync(Visitor secretary, int slips, string bySlip, (string Name, string Phone) byCode, int expected)
+    private async Task InviteAndMeetAsync(
+        Visitor secretary, int slips, string bySlip, (string Name, string Phone) byCode, int expected, bool isSecretary = false)
     {
         await PressAsync(secretary.At("invite-group"));
         var group = await secretary.At("qr").GetAttributeAsync("data-address");
@@ -144,7 +146,8 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await Expect(first.Page.Locator("input")).ToHaveCountAsync(1);
         await LookAsync(first, "join");
         await first.At("join-submit").ClickAsync();
-        await first.At("now-quiet").WaitForAsync();
+        // For a branch's secretary, the hall that is filling up takes the place of the quiet card.
+        await first.At(isSecretary ? "first-day" : "now-quiet").WaitForAsync();
 
         await using var second = await VisitAsync("group", phone: true, group);
         await second.At("claim-name").FillAsync(byCode.Name);
