@@ -106,8 +106,6 @@ internal static class OrleansHost
     private static void Alone(ISiloBuilder silo, ClusterSettings cluster)
     {
         silo.UseLocalhostClustering(ClusterSettings.UsualSiloPort, gatewayPort: 0, null, cluster.Service, cluster.Id);
-        // It has no peers to retire. With a clock that is set far ahead as it starts, it would take itself for one and end the process.
-        silo.Configure<ClusterMembershipOptions>(static options => options.SiloGenerationRetirementAge = null);
         foreach (var listener in silo.Services.Where(static s => s.IsKeyedService && s.ServiceType == typeof(IConnectionListenerFactory)).ToList())
         {
             silo.Services.AddKeyedSingleton<IConnectionListenerFactory>(listener.ServiceKey, new NoListener());

@@ -97,6 +97,8 @@ public class HubServer : IAsyncLifetime
         builder.Services.AddHubGrains();
         await OrleansHost.AddAsync(
             builder, new RunSettings(IPAddress.Loopback, 0, Storage.Data, _postgres, Demo: false, Roles.Both, LogLevel.Trace, ClusterSettings.None), _database, default);
+        // On a clock that tests set years ahead, a silo can declare itself dead and end the process.
+        builder.Services.AddKeyedSingleton(Orleans.Runtime.TimeProviderNames.Membership, TimeProvider.System);
         builder.Services.AddHubWeb(Settings);
         builder.Services.Configure<PasswordHasherOptions>(QuickHash.Use);
         Adjust?.Invoke(builder.Services);
