@@ -19,7 +19,7 @@ internal sealed partial class Room
     /// <summary>An open room is loaded again. If the hub went down as it opened and its time is over, the next beat calls it off.</summary>
     public void NoteOutage(DateTimeOffset from, DateTimeOffset until)
     {
-        // A hall goes on without the hub. But whoever was cut off on a phone has not left early: their meeting ended there.
+        // People on site can continue without the hub. If anybody was online, end at the outage so that they are not marked as leaving.
         var isCutOff = Attendance.People.Any(static who => who is { Inside: true, OnSite: false });
         var lastAlive = Attendance.People.Select(static who => who.LastMarkAt).Append(from).Max();
         _endedInOutage = until <= EndsAt ? null : isCutOff || lastAlive > EndsAt ? lastAlive : EndsAt;
