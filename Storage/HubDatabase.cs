@@ -91,7 +91,7 @@ public abstract partial class HubDatabase : IAsyncDisposable
     public async Task<bool> HasTableAsync(string name, CancellationToken cancellation) => await FirstAsync<long>(
         Product == "sqlite" ? "select count(*) from sqlite_master where name = @name" : "select count(to_regclass(@name))", new { name }, cancellation) > 0;
 
-    /// <summary>False: there is none yet, and <see cref="OpenAsync"/> would make it. Whether a server has one only opening tells.</summary>
+    /// <summary>False: there is none yet, and <c>OpenAsync</c> would make it. Whether a server has one only opening tells.</summary>
     public static bool MayExist(StorageOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -99,7 +99,7 @@ public sealed class DuesScene(IServiceProvider services, ShiftedClock clock)
     public async Task<DuesWorklist> WorklistAsync(Actor officer) => (await Get<DuesDesk>().Read(officer, officer.Offices[0].Node, null))!.Worklist;
 
     /// <summary>Spending that names no upload gets one.</summary>
-    public async Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => await Get<FundService>().Make(
+    public async Task<CommandOutcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => await Get<FundService>().Make(
         at.Finance, at.Id, entry is { Kind: FundKind.Spend, Attachment: null } ? entry with { Attachment = await InvoiceAsync(at.Finance) } : entry);
 
     public async Task<string> InvoiceAsync(Actor owner) =>

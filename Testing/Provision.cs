@@ -1,7 +1,6 @@
 using Grains.Accounts;
 using Grains.Organisation;
 using Grains.Rules;
-using Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

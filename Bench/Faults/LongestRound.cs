@@ -1,5 +1,4 @@
 using System.Globalization;
-using Bench.Fanout;
 
 namespace Bench.Faults;
 

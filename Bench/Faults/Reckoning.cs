@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

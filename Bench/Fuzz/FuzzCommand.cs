@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Bench.Fanout;
 using Bench.Faults;
 
 namespace Bench.Fuzz;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using Bench.Fanout;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;

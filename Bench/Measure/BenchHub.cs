@@ -1,4 +1,3 @@
-using Bench.Fanout;
 using Storage;
 
 namespace Bench;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Reflection;
-using Bench.Fanout;
 
 namespace Bench.Peers;
 

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Testing;
 
 namespace Bench.Pictures;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Bench.Fanout;
 using Storage;
 
 namespace Bench.Province;

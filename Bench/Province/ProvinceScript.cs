@@ -1,6 +1,5 @@
 using Dapper;
 using Storage;
-using Storage.Queries;
 
 namespace Bench.Province;
 

@@ -2,11 +2,8 @@ using Dapper;
 using Grains.Accounts;
 using Grains.Consultations;
 using Grains.Organisation.Tree;
-using Grains.Rules;
-using Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
-using Web.SignIn;
 
 namespace Bench.Province;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Diagnostics;
-using System.Net.Http;
 using System.Net.WebSockets;
 
 namespace Bench.Reconnect;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Bench.Fanout;
 using Bench.Pictures;
 using Microsoft.Playwright;
 

@@ -5,7 +5,6 @@ using Grains.Desks;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Rules;
-using Grains.Time;
 
 namespace Grains.Tests.Assessments;
 

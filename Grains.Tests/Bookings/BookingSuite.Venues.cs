@@ -197,7 +197,7 @@ public abstract partial class BookingSuite
     private async Task<string> VenueAsync(bool approves = false, int metresNorth = 0) => (await Get<VenueService>().Add(_keeper, new AddVenue(
         NewId, _committee.Id, new VenuePlan(VenueKind.Centre, $"北 {metresNorth} 米", "海淀大街", "", 40, 8 * 60, 21 * 60, true, approves, North(metresNorth))))).Result;
 
-    private Task<Outcome> BookAsync(Actor by, string venue, int day, double from, double to, int times = 1) =>
+    private Task<CommandOutcome> BookAsync(Actor by, string venue, int day, double from, double to, int times = 1) =>
         Get<VenueBookings>().Book(by, venue, new BookVenue(NewId, by.Node, "党课", At(day, from).Ms(), At(day, to).Ms(), times));
 
     private Task<Refusal?> DecideAsync(Actor by, string booking) => Get<VenueBookings>().Decide(by, booking, new DecideBooking(NewId, true, null));

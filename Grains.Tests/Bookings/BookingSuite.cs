@@ -6,7 +6,6 @@ using Grains.Tests.Storage;
 using Grains.Tests.Study;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
 
 namespace Grains.Tests.Bookings;
 

@@ -172,8 +172,8 @@ public abstract partial class CaseSuite
     public async Task A_dispute_is_taken_up_above_whoever_refused_it_and_they_learn_nothing_of_it()
     {
         var corrections = Get<CorrectionService>();
-        Task<Outcome> DisputeAsync() => corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson"));
-        Task<Outcome> RefuseAsync(Actor by, string id) => corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
+        Task<CommandOutcome> DisputeAsync() => corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "少算了", "2026/lesson"));
+        Task<CommandOutcome> RefuseAsync(Actor by, string id) => corrections.Decide(by, id, new DecideCorrection(NewId, false, "没有记录", null));
         var colleague = (await PeopleAsync(("郑副书记", _committee, Role.Deputy)))[0];
         IdOf(await RefuseAsync(_above, IdOf(await DisputeAsync())));
         var before = (await AuditAsync(_above, _committee, "correction")).Count;

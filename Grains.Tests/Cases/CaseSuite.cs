@@ -96,12 +96,12 @@ public abstract partial class CaseSuite(GrainsOverStorage hub) : IAsyncLifetime
     private NewCase Filing(Actor? by = null, RosterNode? at = null, string text = "想办装修许可") =>
         new(CaseKind.Service, (at ?? _branch).Id, Limit.WorkingDays(3), "装修", text, CaseParty.Of(by ?? _member));
 
-    private Task<Outcome> TryFileAsync(NewCase filing, Actor? by = null, string? request = null) =>
+    private Task<CommandOutcome> TryFileAsync(NewCase filing, Actor? by = null, string? request = null) =>
         Get<CommandRunner>().RunFor((by ?? _member).Member, request ?? NewId, "file", now => _cases.File(CaseCaller.Of(by ?? _member), filing, now));
 
     private async Task<string> FileAsync(NewCase? filing = null, Actor? by = null) => IdOf(await TryFileAsync(filing ?? Filing(by), by));
 
-    private static string IdOf(Outcome outcome)
+    private static string IdOf(CommandOutcome outcome)
     {
         Assert.Null(outcome.Refusal);
         return outcome.Result;

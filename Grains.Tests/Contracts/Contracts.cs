@@ -1,6 +1,5 @@
 using System.Reflection;
 using Grains.Gatherings;
-using Orleans.Runtime;
 
 namespace Grains.Tests.Contracts;
 

@@ -51,7 +51,7 @@ internal sealed class District(GrainsOverStorage hub)
         return [.. all.Select(static it => it.Id)];
     }
 
-    public Task<Outcome> TieAsync(string enterprise, Actor holder, Actor? by = null) => Get<TieService>().Tie(
+    public Task<CommandOutcome> TieAsync(string enterprise, Actor holder, Actor? by = null) => Get<TieService>().Tie(
         by ?? Secretary, enterprise, new TieEnterprise(Request(), holder.Member, holder.Offices[0].Role == Role.Instructor ? TieKind.Instructor : TieKind.Committee, holder.Offices[0].Node));
 
     public Task<Refusal?> VisitAsync(string enterprise, Actor by, DateOnly? withdraw = null) => Get<TieService>().Visit(by, enterprise, new RecordVisit(Request(), withdraw));

@@ -429,7 +429,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         return DisclosureStore.IdOf(code);
     }
 
-    private async Task<Reading> UnlockAsync(RosterMember member) =>
+    private async Task<OpenReaderKey> UnlockAsync(RosterMember member) =>
         (await Get<ReaderKeys>().Resume(await ActorAsync(member), member.Id, (await Get<ReaderKeys>().Unlock(member.Id, member.Id, Passphrase))!.Token))!;
 
     private async Task<DisclosureList> ListAsync(RosterMember member)

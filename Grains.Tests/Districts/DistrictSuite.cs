@@ -10,7 +10,6 @@ using Grains.Gaps;
 using Grains.Instructors;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
-using Grains.Rules;
 using Grains.Statistics;
 using Grains.Tests.Coverage;
 using Grains.Tests.Relations;

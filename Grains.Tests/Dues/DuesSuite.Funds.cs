@@ -33,7 +33,7 @@ public abstract partial class DuesSuite
         await IncomeAsync(Branch, 100_00);
         Assert.Equal(Rulebook.FundsShort, (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal);
         Assert.Equal(Rulebook.FundsPurpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.Activities })).Refusal);
-        Outcome[] both = [await MakeAsync(Branch, Spending(60_00)), await MakeAsync(Branch, Spending(60_00))];
+        CommandOutcome[] both = [await MakeAsync(Branch, Spending(60_00)), await MakeAsync(Branch, Spending(60_00))];
         var signed = await Task.WhenAll(both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result))));
         Assert.Equal(Rulebook.FundsShort, Assert.Single(signed, static it => it is not null));
         Assert.Equal(40_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
@@ -307,7 +307,7 @@ public abstract partial class DuesSuite
 
     private static MakeFundEntry Spending(long fen) => new(NewId(), FundKind.Spend, FundSource.Company, FundAccount.Training, fen, "培训", "发票 1", June);
 
-    private Task<Outcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.MakeAsync(at, entry);
+    private Task<CommandOutcome> MakeAsync(DuesUnit at, MakeFundEntry entry) => _scene.MakeAsync(at, entry);
 
     private Task<string> IncomeAsync(DuesUnit at, long fen, FundSource source = FundSource.Company) => _scene.EnterAsync(at, new(NewId(), FundKind.Income, source, FundAccount.Other, fen));
 }

@@ -216,7 +216,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
             Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(year.Secretary, dispute.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
         }
 
-        Task<Outcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
+        Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
             People.Request(), ThemeDay, "植树", YearScene.Moment(time).ToUnixTimeMilliseconds(), 60, [year.Secretary.Member, year.Members[1].Member],
             Excused: [year.Members[2].Member], Decisions: ["周五前换灯"]));
 
@@ -232,7 +232,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.Equal([Rulebook.GatheringTwice.After(year.Secretary.Name)], twice.Select(static it => it.Refusal).OfType<Refusal>());
         Assert.Null((await Enter("15:30")).Refusal);
 
-        Task<Outcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
+        Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
             People.Request(), ThemeDay, "植树", YearScene.Moment($"2026-03-20 {time}").ToUnixTimeMilliseconds(), 60, [year.Secretary.Member]));
     }
 

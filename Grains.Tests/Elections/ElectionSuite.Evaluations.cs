@@ -116,7 +116,7 @@ public abstract partial class ElectionSuite
         Task<Refusal?> CountAsync(int forms, int[] row) => Evaluations.Close(Secretary, _id, new CloseForms(Request, forms, [.. Enumerable.Repeat(row, 6)]));
     }
 
-    private Task<Outcome> EvaluateAsync(Actor by, bool onPaper, params string[] elsewhere) =>
+    private Task<CommandOutcome> EvaluateAsync(Actor by, bool onPaper, params string[] elsewhere) =>
         Evaluations.Start(by, by.Node, new StartEvaluation(Request, Get<HubCalendar>().DateOf(Now).Year, onPaper, elsewhere));
 
     private async Task RateAndCloseAsync(Actor[] raters, Func<Actor, Grade>? gives = null)

@@ -123,7 +123,7 @@ public abstract partial class ElectionSuite
         }
     }
 
-    private Task<Outcome> CallPostAsync(Role role, int nominationDays = 3) => PostElections.Call(Secretary, Branch, new CallPostElection(Request, role, nominationDays, 2, 1));
+    private Task<CommandOutcome> CallPostAsync(Role role, int nominationDays = 3) => PostElections.Call(Secretary, Branch, new CallPostElection(Request, role, nominationDays, 2, 1));
 
     private async Task OpenPostVoteAsync(int members, params int[] candidates)
     {

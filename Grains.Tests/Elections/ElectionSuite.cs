@@ -56,7 +56,7 @@ public abstract partial class ElectionSuite(GrainsOverStorage hub)
     private async Task MarkAsync(IGatheringGrain meeting, IEnumerable<Actor> people, bool on) =>
         Assert.All(await meeting.Submit("test", [.. people.Select(it => new MarkOnSite(Secretary, it.Member, on))]), static answer => Assert.Null(answer.Refusal));
 
-    private async Task StartedAsync(Task<Outcome> command)
+    private async Task StartedAsync(Task<CommandOutcome> command)
     {
         (var refusal, _id) = await command;
         Assert.Null(refusal);

@@ -11,7 +11,7 @@ internal sealed class NotedPhones : IChannel
     public bool IsOn => true;
     public int AtOnce => 1;
 
-    public Task<Delivery> Send(IReadOnlyCollection<string> addresses, Card card)
+    public Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card)
     {
         Rung.Enqueue(addresses.Single());
         return Task.FromResult(Delivery.ToAll);

@@ -1,10 +1,8 @@
 using Grains.Corrections;
 using Grains.Filings;
 using Grains.Gatherings;
-using Grains.Media;
 using Grains.Members;
 using Grains.Months;
-using Grains.Organisation;
 using Grains.Retention;
 using Grains.Rules;
 using Grains.Study;
@@ -363,7 +361,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         {
             var from = hub.Clock.Now();
             hub.Clock.Advance(time);
-            await hub.Grains.GetGrain<IReadingGrain>(member.Member).Add([new Stretch(item, from, from, from + time, IsHeard: false)]);
+            await hub.Grains.GetGrain<IReadingGrain>(member.Member).Add([new ReadingStretch(item, from, from, from + time, IsHeard: false)]);
         }
 
         Assert.Null(await hub.Grains.GetGrain<IReadingGrain>(member.Member).Finish());

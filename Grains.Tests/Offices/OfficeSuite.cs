@@ -1,9 +1,7 @@
 using Grains.Commands;
 using Grains.Offices;
-using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tests.Relations;
-using Grains.Tests.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Offices;

@@ -1,5 +1,4 @@
 using Grains.Organisation;
-using Grains.Rules;
 
 namespace Grains.Tests.Organisation;
 

@@ -1,6 +1,4 @@
 using Grains.Filings;
-using Grains.Gatherings;
-using Grains.Tests.Gatherings;
 using Grains.Tests.Storage;
 using Grains.Tests.Transfers;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,3 @@
-using Grains.Cards;
 using Grains.Commands;
 using Grains.Organisation;
 using Grains.Organisation.Tree;

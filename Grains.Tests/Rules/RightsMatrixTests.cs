@@ -7,7 +7,6 @@ using Grains.Appeals;
 using Grains.Appointments;
 using Grains.Assessments;
 using Grains.Attestations;
-using Grains.Branches;
 using Grains.Bulletins;
 using Grains.Cards;
 using Grains.Cases;
@@ -233,7 +232,7 @@ public sealed class RightsMatrixTests
         .. Of("the root's secretary", typeof(SetCaseLimit)),
         .. Of("one's own", typeof(FileAppeal)),
         .. Of("the reviewer", typeof(AppealOrder)),
-        .. Of("an unlocked 纪检委员 who holds the report's key", typeof(Grains.Disclosures.Reading), typeof(Grains.Disclosures.DeskStep)),
+        .. Of("an unlocked 纪检委员 who holds the report's key", typeof(Grains.Disclosures.OpenReaderKey), typeof(Grains.Disclosures.DeskStep)),
         .. Of("the root's secretary", typeof(Grains.Disclosures.SetDisclosurePolicy)),
         .. Of("one's own; from a chat, the author of the message", typeof(MakeSuggestion)),
         .. Of("its owner", typeof(MergeSuggestion)),

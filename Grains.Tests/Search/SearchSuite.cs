@@ -5,7 +5,6 @@ using Grains.Rules;
 using Grains.Search;
 using Grains.Study;
 using Grains.Tests.Relations;
-using Grains.Tests.Storage;
 using Grains.Tests.Study;
 using Grains.Tests.VirtualBranches;
 using Microsoft.Extensions.DependencyInjection;

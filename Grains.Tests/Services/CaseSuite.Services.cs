@@ -1,7 +1,6 @@
 using Grains.Agencies;
 using Grains.Cases;
 using Grains.Desks;
-using Grains.Organisation;
 using Grains.Rules;
 using Grains.Services;
 

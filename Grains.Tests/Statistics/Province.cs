@@ -7,7 +7,6 @@ using Grains.Tests.Relations;
 using Grains.Tests.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
-using Storage;
 
 namespace Grains.Tests.Statistics;
 

@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Commands;
-using Grains.Tests.Gatherings;
 using Grains.Tests.Relations;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;

@@ -2,9 +2,7 @@ using System.Security.Cryptography;
 using Grains.Gatherings;
 using Grains.Media;
 using Microsoft.Extensions.Logging.Abstractions;
-using Storage;
 using Storage.Journal;
-using Storage.Queries;
 
 namespace Grains.Tests.Storage;
 

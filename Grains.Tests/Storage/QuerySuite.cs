@@ -7,7 +7,6 @@ using Grains.Points;
 using Grains.Rules;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage.Journal;
-using Storage.Queries;
 
 namespace Grains.Tests.Storage;
 

@@ -93,7 +93,7 @@ public abstract class RosterBesideSuite(DatabaseFixture fixture)
     private async Task<RosterNode> OutsideAsync(string prefix)
     {
         var id = Scene.Id(prefix);
-        var node = new RosterNode(id, null, Outside.KindOf(id), "学习会", $"/{id}/");
+        var node = new RosterNode(id, null, OutsideTree.KindOf(id), "学习会", $"/{id}/");
         await _scene.WriteAsync(RosterPlan.Empty with { Nodes = [node] });
         return node;
     }

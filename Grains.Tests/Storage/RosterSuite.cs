@@ -2,8 +2,6 @@ using System.Globalization;
 using Grains.Commands;
 using Grains.Organisation;
 using Grains.Rules;
-using Storage;
-using Storage.Journal;
 using Xunit.Abstractions;
 
 namespace Grains.Tests.Storage;

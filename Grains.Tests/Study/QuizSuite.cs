@@ -1,7 +1,6 @@
 using Grains.Rules;
 using Grains.Study;
 using Grains.Tests.Relations;
-using Grains.Tests.Storage;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,6 @@ using Grains.Members;
 using Grains.Points;
 using Grains.Study;
 using Grains.Tests.Relations;
-using Grains.Tests.Storage;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Core.Internal;
@@ -27,10 +26,10 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         for (var minute = 0; minute < 9; minute++)
         {
             var from = start.AddMinutes(minute);
-            await reader.Add([new Stretch(minute < 8 ? "s-one" : "s-two", start, from, from.AddMinutes(1), IsHeard: false)]);
+            await reader.Add([new ReadingStretch(minute < 8 ? "s-one" : "s-two", start, from, from.AddMinutes(1), IsHeard: false)]);
         }
 
-        await reader.Add([new Stretch("s-three", start, start.AddMinutes(9), start.AddMinutes(9).AddSeconds(59), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-three", start, start.AddMinutes(9), start.AddMinutes(9).AddSeconds(59), IsHeard: false)]);
 
         Assert.Equal([PointRules.Read, PointRules.Read, PointRules.Reading, PointRules.Reading], await RulesAsync(member));
         var view = await Own.Of(member);
@@ -43,10 +42,10 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
     {
         var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
         var reader = hub.Grains.GetGrain<IReadingGrain>(member);
-        await reader.Add([new Stretch("s-one", start, start, start.AddMinutes(5), IsHeard: true)]);
+        await reader.Add([new ReadingStretch("s-one", start, start, start.AddMinutes(5), IsHeard: true)]);
         // Loads everything from the database again, as a restart would.
         Assert.Null(await reader.Clear());
-        await reader.Add([new Stretch("s-one", start.AddMinutes(5), start.AddMinutes(5), start.AddMinutes(10), IsHeard: true)]);
+        await reader.Add([new ReadingStretch("s-one", start.AddMinutes(5), start.AddMinutes(5), start.AddMinutes(10), IsHeard: true)]);
 
         Assert.Equal([PointRules.Listening, PointRules.Listening], await RulesAsync(member));
         var view = await Own.Of(member);
@@ -60,9 +59,9 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
         var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
         var reader = hub.Grains.GetGrain<IReadingGrain>(member);
         hub.Commits.BreakBefore();
-        await reader.Add([new Stretch("s-one", start, start, start.AddMinutes(1), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-one", start, start, start.AddMinutes(1), IsHeard: false)]);
         await hub.UpAsync();
-        await reader.Add([new Stretch("s-two", start.AddMinutes(1), start.AddMinutes(1), start.AddMinutes(2), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-two", start.AddMinutes(1), start.AddMinutes(1), start.AddMinutes(2), IsHeard: false)]);
 
         Assert.Equal([("s-two", 60L), ("s-one", 60L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
     }
@@ -72,9 +71,9 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
     {
         var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
         var reader = hub.Grains.GetGrain<IReadingGrain>(member);
-        await reader.Add([new Stretch("s-phone", start, start, start.AddSeconds(60), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-phone", start, start, start.AddSeconds(60), IsHeard: false)]);
         await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
-        await reader.Add([new Stretch("s-desk", start.AddSeconds(20), start.AddSeconds(20), start.AddSeconds(60), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-desk", start.AddSeconds(20), start.AddSeconds(20), start.AddSeconds(60), IsHeard: false)]);
 
         Assert.Equal([("s-desk", 40L), ("s-phone", 20L)], (await Own.Of(member)).Lines.Select(static line => (line.Item!, line.Read)));
     }
@@ -84,9 +83,9 @@ public abstract class ReadingGrainSuite(GrainsOverStorage hub)
     {
         var (member, start) = ($"m-{Guid.NewGuid():N}", hub.Clock.Now());
         var (reader, database) = (hub.Grains.GetGrain<IReadingGrain>(member), hub.Services.GetRequiredService<HubDatabase>());
-        await reader.Add([new Stretch("s-one", start, start, start.AddSeconds(30), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-one", start, start, start.AddSeconds(30), IsHeard: false)]);
         Assert.Null(await reader.Finish());
-        await reader.Add([new Stretch("s-two", start, start.AddSeconds(30), start.AddSeconds(90), IsHeard: false)]);
+        await reader.Add([new ReadingStretch("s-two", start, start.AddSeconds(30), start.AddSeconds(90), IsHeard: false)]);
         Assert.Equal([30_000], await FactsAsync());
 
         await reader.AsReference<IGrainManagementExtension>().DeactivateOnIdle();

@@ -58,7 +58,7 @@ public sealed class ReadingTests
     public void Reading_past_midnight_belongs_to_both_days()
     {
         var book = new ReadingBook(Calendar);
-        book.Add(new Stretch("a", At(23, 58), At(23, 58), At(24, 3), IsHeard: false));
+        book.Add(new ReadingStretch("a", At(23, 58), At(23, 58), At(24, 3), IsHeard: false));
         Assert.Equal(TimeSpan.FromMinutes(2), book.Times[(Day, "a")].Read);
         Assert.Equal(TimeSpan.FromMinutes(3), book.Times[(Day.AddDays(1), "a")].Read);
     }
@@ -93,7 +93,7 @@ public sealed class ReadingTests
             var stretches = Enumerable.Range(0, 6).Select(_ =>
             {
                 var from = random.Next(0, 200);
-                return new Stretch($"{random.Next(4)}", At(12, 0, random.Next(-50, 0)), At(12, 0, from), At(12, 0, from + random.Next(1, 60)), random.Next(2) == 0);
+                return new ReadingStretch($"{random.Next(4)}", At(12, 0, random.Next(-50, 0)), At(12, 0, from), At(12, 0, from + random.Next(1, 60)), random.Next(2) == 0);
             }).ToArray();
             var book = new ReadingBook(Calendar);
             foreach (var one in stretches)

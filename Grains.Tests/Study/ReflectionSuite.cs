@@ -8,7 +8,6 @@ using Grains.Points;
 using Grains.Rules;
 using Grains.Study;
 using Grains.Tests.Relations;
-using Grains.Tests.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Study;

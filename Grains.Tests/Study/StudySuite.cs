@@ -4,7 +4,6 @@ using Grains.Desks;
 using Grains.Find;
 using Grains.Gateways;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Study;
 using Grains.Tests.Gateways;

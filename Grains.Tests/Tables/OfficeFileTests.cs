@@ -1,5 +1,4 @@
 using Grains.Dues;
-using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tables;
 
@@ -16,7 +15,7 @@ public sealed class OfficeFileTests
     [MemberData(nameof(Rosters))]
     public void An_ordinary_roster_gives_the_same_people_as_a_clean_one(string file)
     {
-        var verdict = Hand.Check(OfficeFiles.Open(file));
+        var verdict = HandwrittenTables.Check(OfficeFiles.Open(file));
         Assert.Equal(Three, verdict.People());
         Assert.All(verdict.Plan!.Members, static it => Assert.Equal(("b-q", Category.Full), (it.Node, it.Category)));
         Assert.Empty(verdict.Plan.Nodes);
@@ -24,19 +23,19 @@ public sealed class OfficeFileTests
 
     [Fact]
     public void A_month_is_read_as_its_cell_shows_it() =>
-        Assert.Equal(["林望舒 13900010001 1998-10-01", Three[1], Three[2]], Hand.Check(OfficeFiles.Open("08")).People());
+        Assert.Equal(["林望舒 13900010001 1998-10-01", Three[1], Three[2]], HandwrittenTables.Check(OfficeFiles.Open("08")).People());
 
     [Theory]
     [InlineData("08")]
     [InlineData("30")]
     public void A_staff_number_keeps_the_zeros_that_its_format_shows(string file) =>
-        Assert.Equal(["000123", "000124", "000125"], Hand.Check(OfficeFiles.Open(file)).Good().Members.Select(static it => it.StaffNumber));
+        Assert.Equal(["000123", "000124", "000125"], HandwrittenTables.Check(OfficeFiles.Open(file)).Good().Members.Select(static it => it.StaffNumber));
 
     [Fact]
     public void Dates_and_typed_cells_are_read_in_the_forms_that_people_use()
     {
-        Assert.Equal([.. Three, "乔木 13900010004 2019-06-28"], Hand.Check(OfficeFiles.Open("09")).People());
-        var typed = Hand.Check(OfficeFiles.Open("11"));
+        Assert.Equal([.. Three, "乔木 13900010004 2019-06-28"], HandwrittenTables.Check(OfficeFiles.Open("09")).People());
+        var typed = HandwrittenTables.Check(OfficeFiles.Open("11"));
         Assert.Equal(["林望舒  1998-07-01", Three[1], "艾力·吐尔逊 13900010003 2016-03-01", "乔木 13900010004"], typed.People());
         Assert.Equal(Category.Activist, typed.Plan!.Members[3].Category);
     }
@@ -46,7 +45,7 @@ public sealed class OfficeFileTests
     [InlineData("12", "林望舒：青禾党支部书记|林望舒：青禾党支部纪检委员|欧阳知秋：青禾党支部组织委员|欧阳知秋：青禾党支部宣传委员|沈砚：青禾党支部委员")]
     public void The_preview_lists_who_gets_which_post(string file, string posts)
     {
-        var verdict = Hand.Check(OfficeFiles.Open(file));
+        var verdict = HandwrittenTables.Check(OfficeFiles.Open(file));
         Assert.Equal(posts.Split('|'), verdict.Preview.Note("posts").Items);
         Assert.Equal(posts.Split('|').Length, verdict.Good().Offices.Count);
     }
@@ -54,7 +53,7 @@ public sealed class OfficeFileTests
     [Fact]
     public void A_job_title_gives_no_post_and_the_preview_says_so()
     {
-        var verdict = Hand.Check(OfficeFiles.Open("13"));
+        var verdict = HandwrittenTables.Check(OfficeFiles.Open("13"));
         Assert.Empty(verdict.Good().Offices);
         Assert.Equal(["林望舒：财务", "欧阳知秋：工会委员"], verdict.Preview.Note("no-post").Items);
     }
@@ -62,13 +61,13 @@ public sealed class OfficeFileTests
     [Fact]
     public void The_preview_names_every_sheet_column_and_line_that_is_not_read()
     {
-        var sheet = Assert.Single(Hand.Check(OfficeFiles.Open("02")).Preview.Sheets);
+        var sheet = Assert.Single(HandwrittenTables.Check(OfficeFiles.Open("02")).Preview.Sheets);
         Assert.Equal(["序号", "性别", "民族", "出生年月", "学历"], sheet.Unread());
         Assert.Equal(
             [(1, LineKind.Title), (2, LineKind.Title), (7, LineKind.Total), (8, LineKind.Signature)], sheet.Passed.Select(static it => (it.Line, it.Kind)));
-        Assert.StartsWith("3 人按正式党员导入", Hand.Check(OfficeFiles.Open("02")).Preview.Note("category-told").Zh, StringComparison.Ordinal);
-        Assert.Empty(Hand.Check(OfficeFiles.Open("03")).Preview.Sheets[0].Passed);
-        Assert.Equal([null, SheetSkip.Hidden], Hand.Check(OfficeFiles.Open("30")).Preview.Sheets.Select(static it => it.Skipped));
+        Assert.StartsWith("3 人按正式党员导入", HandwrittenTables.Check(OfficeFiles.Open("02")).Preview.Note("category-told").Zh, StringComparison.Ordinal);
+        Assert.Empty(HandwrittenTables.Check(OfficeFiles.Open("03")).Preview.Sheets[0].Passed);
+        Assert.Equal([null, SheetSkip.Hidden], HandwrittenTables.Check(OfficeFiles.Open("30")).Preview.Sheets.Select(static it => it.Skipped));
     }
 
     [Fact]
@@ -92,7 +91,7 @@ public sealed class OfficeFileTests
     [Fact]
     public void The_title_and_the_sheet_say_what_no_column_of_a_statement_does()
     {
-        var file = Hand.Workbook(
+        var file = HandwrittenTables.Workbook(
             ("在职", "2026年11月党费收缴表\n姓名,月交党费,缴费基数（万元）\n祁望川,240,1.2\n"),
             ("离退休党员", "2026年11月党费收缴表\n支部,党员姓名,党员类别,交纳基数\n青禾支部,岑溪,正式党员,\"￥3,200.00\"\n青禾支部,闻人夏,,\n"));
         Assert.Equal(["祁望川 Monthly 1200000 2026-11", "岑溪 Retired 320000 2026-11"], Bases(file, out var reading));
@@ -148,7 +147,7 @@ public sealed class OfficeFileTests
         people = [.. people, new BasePerson("退休者", "退休者", "退休者", people[0].Path, Relation.Registered, IncomeKind.Retired)];
         var officer = new Actor("m-f", "甲", Category.Full, Relation.Registered, "b-r", "/b-r/", []);
         reading = new TableReading(file, BaseSheet.Kind, choices);
-        return [.. new BaseSheet(reading, people, DuesPolicy.Regulation, Hand.Today, officer, [], default).Read().Bases
+        return [.. new BaseSheet(reading, people, DuesPolicy.Regulation, HandwrittenTables.Today, officer, [], default).Read().Bases
             .Select(static it => $"{it.Member} {it.Kind} {it.Fen} {it.Since:yyyy-MM}")];
     }
 }

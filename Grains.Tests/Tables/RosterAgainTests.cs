@@ -42,8 +42,8 @@ public sealed class RosterAgainTests
     [InlineData("姓名,手机,登记号码\n申燕,13900010003,NUMBER")]
     public void A_whole_name_is_corrected_where_more_than_a_phone_agrees(string text)
     {
-        var book = Hand.Book with { People = [Shen with { StaffNumber = "C02" }] };
-        var plan = Hand.Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book).Good();
+        var book = HandwrittenTables.Book with { People = [Shen with { StaffNumber = "C02" }] };
+        var plan = HandwrittenTables.Check(text.Replace("NUMBER", Shen.Number, StringComparison.Ordinal), book: book).Good();
         Assert.Equal((0, 1), (plan.Members.Count, plan.Updates.Count));
     }
 
@@ -77,7 +77,7 @@ public sealed class RosterAgainTests
     [Fact]
     public void After_a_month_a_file_replaces_neither_a_transfer_nor_a_vote()
     {
-        var settled = Shen with { EnteredOn = Hand.Today.AddDays(-31), Actor = Shen.Actor with { Category = Category.Probationary } };
+        var settled = Shen with { EnteredOn = HandwrittenTables.Today.AddDays(-31), Actor = Shen.Actor with { Category = Category.Probationary } };
         Assert.Equal(["沈砚"], Kept("东厂党委/第一党支部,沈砚,13900010003", "transfer", null, settled));
         Assert.Equal(["沈砚"], Kept("青禾党支部,沈砚,13900010003,,正式党员", "vote", null, settled));
     }
@@ -90,12 +90,12 @@ public sealed class RosterAgainTests
     }
 
     private static RosterVerdict Check(string lines, Actor? by = null, RosterPerson? shen = null) =>
-        Hand.Check(Headings + lines, TableChoices.None, Hand.Book with { People = [Lin, shen ?? Shen], Secretaries = new HashSet<string> { "b-q" } }, by);
+        HandwrittenTables.Check(Headings + lines, TableChoices.None, HandwrittenTables.Book with { People = [Lin, shen ?? Shen], Secretaries = new HashSet<string> { "b-q" } }, by);
 
     private static RosterPerson Person(string name, int nth, params Role[] roles) => new(
         new Actor($"m-{name}", name, Category.Full, Relation.Registered, "b-q", "/b-r/b-h/b-q/", [.. roles.Select(static it => new Office(it, "b-q", "/b-r/b-h/b-q/"))]),
         RegistrationNumber.Mint(110_108, 2016, 3, nth), $"1390001000{nth}", new DateOnly(2016, 3, 5))
     {
-        EnteredOn = Hand.Today,
+        EnteredOn = HandwrittenTables.Today,
     };
 }

@@ -159,7 +159,7 @@ public abstract partial class TrainingSuite
         Assert.Equal(7, (await HoursAsync()).Hours);
         Assert.Null(await Decide(Secretary, (await Dispute()).Result, 8));
 
-        Task<Outcome> Dispute() => Get<CorrectionService>().File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"));
+        Task<CommandOutcome> Dispute() => Get<CorrectionService>().File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, null, $"{Year}/class"));
 
         async Task<Refusal?> Decide(Actor by, string dispute, double hours) =>
             (await Get<CorrectionService>().Decide(by, dispute, new DecideCorrection(NewId, true, "已核对签到表", hours))).Refusal;

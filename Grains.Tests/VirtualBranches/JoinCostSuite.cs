@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Rules;
 using Grains.Tests.Relations;
 using Grains.Tests.Storage;
 using Grains.VirtualBranches;

@@ -1,8 +1,7 @@
-using Grains.Branches;
 using System.Diagnostics;
+using Grains.Branches;
 using Grains.Organisation;
 using Grains.VirtualBranches;
-using Orleans;
 
 namespace Grains.Tests.VirtualBranches;
 

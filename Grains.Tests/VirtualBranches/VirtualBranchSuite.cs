@@ -195,6 +195,6 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(2, await _world.Scene.ScalarAsync<long>("select count(*) from county_move where node = @Id", new { Id = id }));
     }
 
-    private async Task<Outcome> SuperviseAsync(string id, string by, VirtualState to, string reason) =>
+    private async Task<CommandOutcome> SuperviseAsync(string id, string by, VirtualState to, string reason) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new SuperviseVirtual(VirtualWorld.Request(), to, reason));
 }

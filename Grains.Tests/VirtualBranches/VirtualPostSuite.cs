@@ -336,19 +336,19 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     private async Task<RoomAnswer> SubmitAsync(string gathering, RoomCommand command) =>
         (await hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit("w-1", [command]))[0];
 
-    private async Task<Outcome> OfferAsync(string id, string by, string to) =>
+    private async Task<CommandOutcome> OfferAsync(string id, string by, string to) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new OfferPost(VirtualWorld.Request(), to));
 
-    private async Task<Outcome> AcceptAsync(string id, string by) =>
+    private async Task<CommandOutcome> AcceptAsync(string id, string by) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new AcceptPost(VirtualWorld.Request(), 1));
 
-    private async Task<Outcome> StandAsync(string id, string by) =>
+    private async Task<CommandOutcome> StandAsync(string id, string by) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new StandForPost(VirtualWorld.Request(), 1));
 
-    private async Task<Outcome> VoteAsync(string id, string by, string candidate) =>
+    private async Task<CommandOutcome> VoteAsync(string id, string by, string candidate) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new CastVote(VirtualWorld.Request(), candidate));
 
-    private async Task<Outcome> SignAsync(string id, string by, long rules) =>
+    private async Task<CommandOutcome> SignAsync(string id, string by, long rules) =>
         await _world.Grain(id).Submit(await _world.ActorAsync(by), new SignTexts(VirtualWorld.Request(), rules, 0));
 
     private async Task PublishAsync(long version)

@@ -56,13 +56,13 @@ internal sealed class VirtualWorld(GrainsOverStorage hub)
     public static FoundVirtual Founding(bool open = false, string? county = null) =>
         new(Request(), "外卖骑手学习会", "理论学习", "", county, open, 1, 1, null);
 
-    public async Task<Outcome> JoinAsync(string id, string member, string? request = null) =>
+    public async Task<CommandOutcome> JoinAsync(string id, string member, string? request = null) =>
         await Grain(id).Submit(await ActorAsync(member), new JoinVirtual(request ?? Request(), 1));
 
-    public async Task<Outcome> AgreeAsync(string id, string secretary, string member, bool agree = true) =>
+    public async Task<CommandOutcome> AgreeAsync(string id, string secretary, string member, bool agree = true) =>
         await Grain(id).Submit(await ActorAsync(secretary), new AnswerRequest(Request(), member, agree));
 
-    public async Task<Outcome> LeaveAsync(string id, string member) =>
+    public async Task<CommandOutcome> LeaveAsync(string id, string member) =>
         await Grain(id).Submit(await ActorAsync(member), new LeaveVirtual(Request()));
 
     public async Task<VirtualBranchRow> RowAsync(string id) =>

@@ -374,7 +374,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null((await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
         Assert.Equal(Rulebook.NotOpen, await meeting.Open(VoteMethod.Paper));
 
-        Task<Outcome> Enter(int came, int daysAgo = 3) => EnterLate(meeting, came, daysAgo);
+        Task<CommandOutcome> Enter(int came, int daysAgo = 3) => EnterLate(meeting, came, daysAgo);
     }
 
     [Theory]
@@ -399,7 +399,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
             await hub.Database.Query<string>($"select member from roster_line where gathering = {id} and eligible = 1 order by member"));
     }
 
-    private Task<Outcome> EnterLate(VotingMeeting meeting, int came, int daysAgo) => Get<LateEntries>().Enter(meeting.Chair, meeting.Node.Id, new EnterLate(
+    private Task<CommandOutcome> EnterLate(VotingMeeting meeting, int came, int daysAgo) => Get<LateEntries>().Enter(meeting.Chair, meeting.Node.Id, new EnterLate(
         People.Request(), meeting.Node.Kind == NodeKind.Branch ? GatheringType.BranchMeeting : GatheringType.PartyCommittee, "会议",
         hub.Clock.GetUtcNow().AddDays(-daysAgo).ToUnixTimeMilliseconds(), 60, [.. meeting.Voters[..came].Select(static one => one.Member)]));
 

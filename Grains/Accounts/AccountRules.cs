@@ -15,7 +15,7 @@ public static class AccountRules
     public static Refusal? AskCode(Actor by, Actor member) =>
         by.Member == member.Member ? Rulebook.AccountOwn
         : Rights.AskPersonnel(by, member.Path) is not null ? Rulebook.NotFound
-        : member.Offices.All(office => Outside.IsOutside(office.Path) || Rights.AskSuperior(by, office.Path) is null
+        : member.Offices.All(office => OutsideTree.IsOutside(office.Path) || Rights.AskSuperior(by, office.Path) is null
             || (Rights.IsRoot(office.Path) && Rights.AskPersonnel(by, office.Path) is null))
             ? null
             : Rulebook.AccountAbove;

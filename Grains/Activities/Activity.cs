@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Rules;
-using Storage;
 
 namespace Grains.Activities;
 

@@ -16,23 +16,23 @@ public sealed class ActivityRooms(
     private static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
 
     /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
-    public async Task<Outcome> Open(Actor by, string id)
+    public async Task<CommandOutcome> Open(Actor by, string id)
     {
         if (await store.Visible(by, id) is not { } row || await store.HostedBy(by, row) is not { } host || await organisation.Node(host, default) is not { } node)
         {
-            return new Outcome(Rulebook.NotFound, "");
+            return new CommandOutcome(Rulebook.NotFound, "");
         }
 
         var now = clock.Now();
         var rooms = await database.Query<(string Id, GatheringState State)>($"select id, state from gathering where activity = {id}");
         if (rooms.FirstOrDefault(static it => it.State == GatheringState.Open).Id is { } open)
         {
-            return new Outcome(null, open);
+            return new CommandOutcome(null, open);
         }
 
         if ((await places.Options(id)).Where(it => IsOn(it, now)).MaxBy(static it => it.EndsAt) is not { } option)
         {
-            return new Outcome(Rulebook.ActivityRoom, "");
+            return new CommandOutcome(Rulebook.ActivityRoom, "");
         }
 
         // Hosts who tap at once name the same gathering.
@@ -43,7 +43,7 @@ public sealed class ActivityRooms(
         };
         var length = TimeSpan.FromTicks(Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks));
         var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(by, charter, length);
-        return new Outcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
+        return new CommandOutcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
     }
 
     internal static bool IsOn(OptionView option, DateTimeOffset now) => option.StartsAt - Early <= now && now < option.EndsAt;

@@ -17,7 +17,7 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
     private const int ProposalsMost = 5;
 
     /// <summary>Answers the activity's id.</summary>
-    public Task<Outcome> Propose(Actor by, ProposeActivity asked) => commands.RunFor(by.Member, asked.RequestId, $"propose activity {asked.Node}", async now =>
+    public Task<CommandOutcome> Propose(Actor by, ProposeActivity asked) => commands.RunFor(by.Member, asked.RequestId, $"propose activity {asked.Node}", async now =>
     {
         var organises = await database.First<string>($"select n.id from node n where n.id = {asked.Node ?? ""} and n.dissolved_at is null and {Hosts.Organised(by)}") is not null;
         var (plan, refusal) = ActivityRules.Check(asked.Plan, now);

@@ -69,5 +69,5 @@ public sealed class Hosts(HubDatabase database) : IFeature
     internal static Sql Lines(Actor by) => TrainingRights.Lines(
         [by.Node, .. by.Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat).Select(static it => it.Node), .. by.Offices.Select(static it => it.Node)]);
 
-    private static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it => Roles.Contains(it.Role) && !VirtualBranches.Outside.IsOutside(it.Path));
+    private static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it => Roles.Contains(it.Role) && !VirtualBranches.OutsideTree.IsOutside(it.Path));
 }

@@ -27,7 +27,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     private const int PapersMost = 20;
     private const int DaysMost = 365;
 
-    public Task<Outcome> Add(Actor by, AddAgency asked) => commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
+    public Task<CommandOutcome> Add(Actor by, AddAgency asked) => commands.RunFor(by.Member, asked.RequestId, $"agency {asked.Node}", async now =>
     {
         if (!AgencyDirectory.KeptBy(by).Contains(asked.Node))
         {

@@ -61,7 +61,7 @@ public sealed class AppealService(
         : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership ? (null, readership) : (Rulebook.CaseNoDesk, null);
 
     /// <summary>Answers the id of the case. A second appeal against the same decision is the first one.</summary>
-    public Task<Outcome> File(Actor by, FileAppeal asked) => commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
+    public Task<CommandOutcome> File(Actor by, FileAppeal asked) => commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
     {
         if (asked.Decision is { } key && (await Filed(by)).TryGetValue(key, out var known))
         {

@@ -35,7 +35,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
     public async Task<AppointmentsView> List(Actor by)
     {
         var now = clock.Now();
-        DutyRow[] rows = [.. (await duties.Read($"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}")).Take(Paging.Most)];
+        DutyDayRow[] rows = [.. (await duties.Read($"a.node in ({Hosts.Lines(by)}) and d.cancelled_at is null and d.starts_at > {now.AddDays(-1)} and d.ends_at > {now}")).Take(Paging.Most)];
         var (services, own) = (await Services([.. rows.Select(static it => it.Agency)]), await Of(by.Member, now));
         return new AppointmentsView([.. rows.Select(it => Brief(it, services, now))], [.. own.Where(it => IsShown(it, now)).Select(View)], LimitedUntil(own, now));
     }
@@ -48,7 +48,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
         }
 
         var (now, services) = (clock.Now(), await Services([row.Agency]));
-        var taken = (await database.Query<(DateTimeOffset At, string Member)>($"select starts_at, member from appointment where duty = {id} and {DutyRow.Holds}"))
+        var taken = (await database.Query<(DateTimeOffset At, string Member)>($"select starts_at, member from appointment where duty = {id} and {DutyDayRow.Holds}"))
             .ToDictionary(static it => it.At, it => it.Member == by.Member ? SlotState.Own : SlotState.Taken);
         return new DutyPage(
             Brief(row, services, now), [.. services[row.Agency]],
@@ -58,7 +58,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
     }
 
     /// <summary>Whoever has booked keeps sight of the day, wherever they move.</summary>
-    internal async Task<DutyRow?> Visible(Actor by, string id)
+    internal async Task<DutyDayRow?> Visible(Actor by, string id)
     {
         Sql booked = $"exists (select 1 from appointment where duty = d.id and member = {by.Member})";
         return await duties.Read($"d.id = {id} and (a.node in ({Hosts.Lines(by)}) or {booked})") is [var row] ? row : null;
@@ -83,7 +83,7 @@ public sealed class AppointmentQueries(HubDatabase database, RotaQueries duties,
 
     private static bool IsShown(AppointmentRow it, DateTimeOffset now) => it.EndsAt > now || it.State is AppointmentState.NoShow or AppointmentState.Lifted;
 
-    private static DutyBrief Brief(DutyRow row, ILookup<string, DutyService> services, DateTimeOffset now) => new(
+    private static DutyBrief Brief(DutyDayRow row, ILookup<string, DutyService> services, DateTimeOffset now) => new(
         row.Id, row.AgencyName, row.StartsAt, row.EndsAt, row.Place, [.. services[row.Agency].Select(static it => it.Name)],
         row.CancelledAt is null ? Math.Max(0, row.Slots.Count(it => it > now) - row.BookedAhead) : 0);
 

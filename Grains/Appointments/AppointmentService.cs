@@ -29,11 +29,11 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
     private static readonly TimeSpan RingsEvery = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers the appointment's id.</summary>
-    public async Task<Outcome> Book(Actor by, string duty, BookSlot asked) =>
+    public async Task<CommandOutcome> Book(Actor by, string duty, BookSlot asked) =>
         // Most taps of a rush end after this one read.
         await database.First<string>($"""
-            select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty} and p.starts_at = {asked.At} and p.{DutyRow.Holds} and p.member <> {by.Member}
-            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new Outcome(Rulebook.SlotTaken, "") : await Take(by, duty, asked);
+            select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty} and p.starts_at = {asked.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
+            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new CommandOutcome(Rulebook.SlotTaken, "") : await Take(by, duty, asked);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
     public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
@@ -83,7 +83,7 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
         values ({id}, {duty}, {agency}, {member}, {service}, {time.From}, {time.To}, {AppointmentState.Booked}, {now}) on conflict do nothing
         """);
 
-    private Task<Outcome> Take(Actor by, string duty, BookSlot asked) => commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
+    private Task<CommandOutcome> Take(Actor by, string duty, BookSlot asked) => commands.RunFor(by.Member, asked.RequestId, $"book {duty} {asked.At}", async now =>
     {
         if (await appointments.Visible(by, duty) is not { } day)
         {
@@ -95,7 +95,7 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
             return Rulebook.DutyOver;
         }
 
-        if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyRow.Holds}") is var (had, holder))
+        if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyDayRow.Holds}") is var (had, holder))
         {
             return holder == by.Member ? new Changes().Answer(had) : Rulebook.SlotTaken;
         }

@@ -39,7 +39,7 @@ public sealed class NoShows(
             return null;
         }
 
-        var rows = await appointments.Read($"p.duty = {duty} and p.{DutyRow.Holds} and {SeenBy(by)}");
+        var rows = await appointments.Read($"p.duty = {duty} and p.{DutyDayRow.Holds} and {SeenBy(by)}");
         var (names, now) = (await Names(by, [.. rows.Select(static it => it.Member)]), clock.Now());
         return new VisitorList(
             day.Node,
@@ -53,7 +53,7 @@ public sealed class NoShows(
 
     /// <summary>The row keeps who entered it. A line in the audit would let an officer guess whose it is.</summary>
     public Task<Refusal?> Enter(DutyCaller by, string id, EnterNoShow asked) => commands.Run(by.Id, asked.RequestId, $"no-show {id} {asked.Missed}", async now =>
-        await appointments.Read($"p.id = {id} and p.{DutyRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
+        await appointments.Read($"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
         : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
         : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
         : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? Rulebook.NoShowDay

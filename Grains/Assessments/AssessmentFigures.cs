@@ -20,6 +20,8 @@ public sealed class AssessmentFigures(HubDatabase database, WorkingDays workingD
         "在 1 个工作日内处理的举报", "flags that were decided within 1 working day",
         "期内的全部举报（未到时限的除外）", "all flags of the period, except those that still have time");
 
+    public int Position => 70;
+
     public IReadOnlyList<Definition> Defines { get; } = [PostsFilled, FlagsInTime];
 
     public Task<IReadOnlyList<NodeShare>> Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>

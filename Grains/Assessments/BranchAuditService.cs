@@ -23,7 +23,7 @@ public sealed class BranchAuditService(
     private const int FindingsMost = 50;
 
     /// <summary>Answers the id of the audit.</summary>
-    public Task<Outcome> Announce(Actor by, string id, AnnounceAudit asked) => commands.RunFor(by.Member, asked.RequestId, $"announce {id}", async now =>
+    public Task<CommandOutcome> Announce(Actor by, string id, AnnounceAudit asked) => commands.RunFor(by.Member, asked.RequestId, $"announce {id}", async now =>
     {
         if (await oversight.Open(by, id) is not { } node || !Oversight.IsOrganisation(node))
         {

@@ -40,7 +40,7 @@ public sealed class Schemes(CommandRunner commands, HubDatabase database, Oversi
 
         var versions = await Versions(sector);
         return new SchemesView(
-            versions, Running.Id, Ask(by, office) is null, [.. figures.SelectMany(static it => it.Defines)],
+            versions, Running.Id, Ask(by, office) is null, [.. figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines)],
             [.. await database.Query<string>($"select node from assessment_named where sector = {sector} and version = {versions.FirstOrDefault()?.Version ?? 0}")],
             office is null ? [] : await database.Query<NamedNode>($"select n.id, n.name {Attached(sector)} order by n.name, n.id limit {AttachedMost}"));
     }

@@ -80,7 +80,7 @@ internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) :
 
     public Task<int> Count() => Task.FromResult(Counted());
 
-    public Task<Outcome> Submit(Actor by, VirtualCommand command) => virtuals.Submit(this.GetPrimaryKeyString(), by, command);
+    public Task<CommandOutcome> Submit(Actor by, VirtualCommand command) => virtuals.Submit(this.GetPrimaryKeyString(), by, command);
 
     public Task<bool> HasVoted(string member) => virtuals.HasVoted(this.GetPrimaryKeyString(), member);
 

@@ -44,7 +44,7 @@ public interface IBranchGrain : IGrainWithStringKey
 
     /// <summary>Decides, commits, answers, then tells whom it concerns. Idempotent by actor and request id.</summary>
     [Alias("submit")]
-    Task<Outcome> Submit(Actor by, VirtualCommand command);
+    Task<CommandOutcome> Submit(Actor by, VirtualCommand command);
 
     /// <summary>In the running election. It is asked here because the key of the tally changes with each ballot.</summary>
     [Alias("has-voted")]

@@ -16,7 +16,7 @@ public sealed class BulletinService(
     public const string Notice = "bulletin";
     private const int TitleMost = 100;
 
-    public Task<Outcome> Draft(Actor by, string id, DraftBulletin asked) => commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
+    public Task<CommandOutcome> Draft(Actor by, string id, DraftBulletin asked) => commands.RunFor(by.Member, asked.RequestId, $"bulletin {id} {asked.Period}", async now =>
     {
         if (await organisation.Node(id, default) is not { Kind: not NodeKind.Group } node || !BulletinQueries.MayWrite(by, node.Path))
         {

@@ -1,4 +1,3 @@
-using Grains.Rules;
 using Grains.Text;
 using Grains.Time;
 

@@ -194,7 +194,7 @@ public sealed class CensusService(
             by.Member);
 
     /// <summary>Answers how many register entries are now what the member answered. Who has moved away, or is right already, is left as they are.</summary>
-    public Task<Outcome> Apply(Actor by, string id, ApplyCensus asked) =>
+    public Task<CommandOutcome> Apply(Actor by, string id, ApplyCensus asked) =>
         commands.RunFor(by.Member, asked.RequestId, id, async now =>
         {
             var census = await Find(id);

@@ -1,8 +1,6 @@
-using Grains.Gateways;
 using Grains.Gatherings;
 using Grains.Rules;
 using Grains.Time;
-using Grains.VirtualBranches;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage.Journal;

@@ -3,7 +3,6 @@ using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Storage;
-using Storage.Journal;
 
 namespace Grains.Clubs;
 

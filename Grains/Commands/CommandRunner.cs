@@ -6,7 +6,7 @@ namespace Grains.Commands;
 
 /// <summary>What became of a command: a refusal, or what it answers (<see cref="Changes.Answer"/>).</summary>
 [GenerateSerializer, Immutable, Alias("outcome")]
-public readonly record struct Outcome([property: Id(0)] Refusal? Refusal, [property: Id(1)] string Result);
+public readonly record struct CommandOutcome([property: Id(0)] Refusal? Refusal, [property: Id(1)] string Result);
 
 /// <summary>
 /// The one way to change something outside a room: seen before, load, decide, commit, notify. Where another change was
@@ -25,11 +25,11 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// <param name="member">Whose command it is.</param>
     /// <param name="request">The sender's own id: sent again, the command is done once and answers the same.</param>
     /// <param name="subject">What it is about. The same id for something else is a conflict.</param>
-    public async Task<Outcome> RunFor(string member, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide)
+    public async Task<CommandOutcome> RunFor(string member, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide)
     {
         if (request is null || !Gatherings.Room.IsClientId(request))
         {
-            return new Outcome(Rulebook.Invalid, "");
+            return new CommandOutcome(Rulebook.Invalid, "");
         }
 
         for (var attempt = 1; ; attempt++)
@@ -46,15 +46,15 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
             {
                 // Sent twice at once: what refuses the second may be what the first has done.
                 return changes.Refusal is not null && await Before(member, request, subject) is { } meanwhile
-                    ? meanwhile : new Outcome(refusal, refusal is null ? changes.Result : "");
+                    ? meanwhile : new CommandOutcome(refusal, refusal is null ? changes.Result : "");
             }
         }
     }
 
     /// <summary>What the command came to where it was done already, and a conflict where its id was used for something else.</summary>
-    private async Task<Outcome?> Before(string member, string request, string subject) =>
+    private async Task<CommandOutcome?> Before(string member, string request, string subject) =>
         await commands.Find(member, request, CancellationToken.None) is not { } done ? null
-            : done.Subject == subject ? new Outcome(null, done.Result) : new Outcome(Rulebook.Conflict, "");
+            : done.Subject == subject ? new CommandOutcome(null, done.Result) : new CommandOutcome(Rulebook.Conflict, "");
 
     /// <summary>What is due by itself. Where it was overtaken or cannot be stored now, it is still due at the next turn.</summary>
     /// <param name="by">Who did it, where it was not the hub itself; empty for who has no account.</param>

@@ -1,4 +1,3 @@
-using Grains.Desks;
 using Grains.Rules;
 
 namespace Grains.Consultations;

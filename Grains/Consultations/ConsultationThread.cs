@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Storage.Journal;
 
 namespace Grains.Consultations;

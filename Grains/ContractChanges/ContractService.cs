@@ -44,7 +44,7 @@ public sealed class ContractService(
                 """));
 
     /// <summary>The lowest post in the tree as which the member may file.</summary>
-    public static Office? OwnPost(Actor by) => by.Offices.Where(static it => it.Role == Role.Secretary && !VirtualBranches.Outside.IsOutside(it.Path)).MaxBy(static it => it.Path.Length);
+    public static Office? OwnPost(Actor by) => by.Offices.Where(static it => it.Role == Role.Secretary && !VirtualBranches.OutsideTree.IsOutside(it.Path)).MaxBy(static it => it.Path.Length);
 
     /// <summary>The reader's own, and those of the organisations below. What waits comes first.</summary>
     public async Task<ContractLine[]> Of(Actor by, int skip, CancellationToken cancellation = default)

@@ -6,7 +6,6 @@ using Grains.Clock;
 using Grains.Desks;
 using Grains.Development;
 using Grains.Duties;
-using Grains.Gateways;
 using Grains.Minutes;
 using Grains.Months;
 using Grains.Offices;
@@ -115,7 +114,7 @@ public sealed class CorrectionService(
     private const int RemindedAtOnce = 200;
 
     /// <summary>Answers the id of the new correction.</summary>
-    public Task<Outcome> File(string member, FileCorrection asked) =>
+    public Task<CommandOutcome> File(string member, FileCorrection asked) =>
         IsFigure(asked.Field) || asked.Field == CorrectionField.Attendance ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
         {
             if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
@@ -153,7 +152,7 @@ public sealed class CorrectionService(
                 """);
         });
 
-    private Task<Outcome> Dispute(string member, FileCorrection asked) =>
+    private Task<CommandOutcome> Dispute(string member, FileCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"file {asked.About}", async now =>
         {
             if (await Disputed(member, asked) is not var (about, count, enteredBy))
@@ -239,13 +238,13 @@ public sealed class CorrectionService(
             : null;
     }
 
-    public Task<Outcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
+    public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
             await Find(id) is not { } found || found.MemberId != member ? Rulebook.NotFound
             : found.State != CorrectionState.Open ? Rulebook.CorrectionDecided
             : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found)).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
-    public Task<Outcome> Decide(Actor by, string id, DecideCorrection asked) =>
+    public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection asked) =>
         commands.RunFor(by.Member, asked.RequestId, $"decide {id} {asked.Apply}", async now =>
         {
             if (await Find(id) is not { } found)

@@ -48,6 +48,8 @@ internal sealed record CoverageTerms(DutyQueries Duties, HubCalendar Calendar, P
 /// <summary>有效覆盖 and 工作覆盖: whether the organisation that covers an enterprise also lives, and whether anybody works there.</summary>
 public sealed class EffectiveCoverage(HubDatabase database, DutyQueries duties, CoveragePolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature, IFigures
 {
+    public int Position => 60;
+
     IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.Effective, CoverageFigures.GatheringsOnly, CoverageFigures.Work];
 
     public Period LastQuarter(DateTimeOffset at) => Period.Of(Cycle.Quarter, calendar.DateOf(at)).Previous;

@@ -1,6 +1,5 @@
 using Grains.Districts;
 using Storage;
-using Storage.Queries;
 
 namespace Grains.Coverage;
 

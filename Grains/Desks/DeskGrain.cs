@@ -1,7 +1,6 @@
 using Grains.Gateways;
 using Grains.Offices;
 using Grains.Rules;
-using Orleans.Concurrency;
 using Storage;
 
 namespace Grains.Desks;

@@ -14,11 +14,11 @@ public sealed record NamedUnit(string Id, string Name, string? Above);
 
 /// <summary>A 纪检委员 who has a key and may read a given report.</summary>
 [method: ExplicitConstructor]
-internal sealed record Reader(string Member, string Name, string Node, string Home, string HomePath, byte[] PublicKey);
+internal sealed record ReportReader(string Member, string Name, string Node, string Home, string HomePath, byte[] PublicKey);
 
 /// <summary>Who is to hold a report's key as things are now. Without any reader, <paramref name="Desk"/> is where it was last.</summary>
 /// <param name="Newcomers">Readers of the desk to whom a colleague has yet to hand it over.</param>
-internal sealed record Seating(string Desk, Reader[] Holders, Reader[] Newcomers);
+internal sealed record Seating(string Desk, ReportReader[] Holders, ReportReader[] Newcomers);
 
 /// <summary>Finds the barred part of a report, its desk and the desk above. Typed names are compared here, so they reach no statement.</summary>
 public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvider clock) : IFeature
@@ -85,7 +85,7 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
     }
 
     // Nobody oversees themselves: who reads at both desks counts at the lower one.
-    private static Seating Seat(Reader[] desk, Reader[][] above) => new(
+    private static Seating Seat(ReportReader[] desk, ReportReader[][] above) => new(
         desk[0].Node, [.. desk, .. above.Select(next => next.ExceptBy(desk.Select(static it => it.Member), static it => it.Member).ToArray()).FirstOrDefault(static it => it.Length > 0) ?? []], []);
 
     private static string[] Ids(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries);
@@ -148,10 +148,10 @@ public sealed class DeskFinder(HubDatabase database, TreeQueries tree, TimeProvi
         """)).ToLookup(static it => it.Member);
 
     /// <summary>The readers of each node of the path that has any, from below.</summary>
-    private async Task<Reader[][]> Desks(BarredPart barred, string path)
+    private async Task<ReportReader[][]> Desks(BarredPart barred, string path)
     {
         var (line, now) = (Ids(path), clock.Now());
-        var inspectors = await database.Query<Reader>($"""
+        var inspectors = await database.Query<ReportReader>($"""
             select distinct m.id as member, m.name, o.node, m.node as home, h.path as home_path, r.public_key
             from office o join node n on n.id = o.node join member m on m.id = o.member join node h on h.id = m.node join disclosure_reader r on r.member = m.id
             where o.node in {line} and o.role = {Role.Discipline} and {Runs(now)} and n.dissolved_at is null order by m.id

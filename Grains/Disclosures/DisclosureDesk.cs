@@ -11,10 +11,10 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
 {
     private const int NamesakesMost = 20;
 
-    public async Task<DisclosureList> List(Reading by)
+    public async Task<DisclosureList> List(OpenReaderKey by)
     {
         var member = by.Actor.Member;
-        var (own, below, newcomers) = (new List<DisclosureLine>(), new List<DisclosureLine>(), new List<Reader>());
+        var (own, below, newcomers) = (new List<DisclosureLine>(), new List<DisclosureLine>(), new List<ReportReader>());
         foreach (var (it, seating) in await CheckAll(by))
         {
             var line = new DisclosureLine(it.Id, it.Label, await finder.NameOf(it.Desk), it.Day, it.File.State, it.Due, it.Due < custody.Today, it.Unread, null);
@@ -36,7 +36,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
             [.. lines.OrderBy(static it => it.Due ?? DateOnly.MaxValue).ThenByDescending(static it => it.Unread).ThenBy(static it => it.State).ThenByDescending(static it => it.Day)];
     }
 
-    public Task<(Refusal?, DisclosureView?)> Open(Reading by, string id) => Work<DisclosureView>(by, id, (it, _) =>
+    public Task<(Refusal?, DisclosureView?)> Open(OpenReaderKey by, string id) => Work<DisclosureView>(by, id, (it, _) =>
     {
         custody.Note(it, DeskAct.Open, by.Actor.Name);
         it.Unread = false;
@@ -44,7 +44,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         return Task.FromResult<(Refusal?, DisclosureView?)>((null, DisclosureView.Of(it)));
     });
 
-    public Task<(Refusal?, byte[]?)> Picture(Reading by, string id, string? picture) => Work<byte[]>(by, id, async (it, _) =>
+    public Task<(Refusal?, byte[]?)> Picture(OpenReaderKey by, string id, string? picture) => Work<byte[]>(by, id, async (it, _) =>
     {
         var nth = it.File.Pictures.FindIndex(known => known.Id == picture && !known.Waiting);
         if (nth < 0)
@@ -57,7 +57,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     });
 
     /// <summary>Looks at the people below the desk who have a name that stands in the report. No other name can be asked for.</summary>
-    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(Reading by, string id, string? name) => Work<IReadOnlyList<CheckedPerson>>(by, id, async (it, _) =>
+    public Task<(Refusal?, IReadOnlyList<CheckedPerson>?)> Look(OpenReaderKey by, string id, string? name) => Work<IReadOnlyList<CheckedPerson>>(by, id, async (it, _) =>
     {
         if (name is not { Length: > 0 } || !it.File.Accused.Names.Append(it.File.Reporter).Contains(name))
         {
@@ -73,12 +73,12 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
             """));
     });
 
-    public async Task<Refusal?> Do(Reading by, string id, DeskStep step) => step is not { RequestId: { } request, Act: { } act } || !Room.IsClientId(request)
+    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) => step is not { RequestId: { } request, Act: { } act } || !Room.IsClientId(request)
         ? Rulebook.Invalid
         : (await Work<string>(by, id, async (it, _) => (it.File.Requests.Add($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, ""))).Item1;
 
     /// <summary>The desk above takes a report whose deadline has passed.</summary>
-    public async Task<Refusal?> TakeOver(Reading by, string id) => (await Work<string>(
+    public async Task<Refusal?> TakeOver(OpenReaderKey by, string id) => (await Work<string>(
         by, id, async (it, _) =>
         {
             if (it.IsReadBy(by.Actor.Member))
@@ -98,7 +98,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         above: true)).Item1;
 
     /// <summary>Gives a new colleague every report that they may read. It takes a person, who can ask them whether the new key is theirs.</summary>
-    public async Task HandOver(Reading by, string? member)
+    public async Task HandOver(OpenReaderKey by, string? member)
     {
         foreach (var (report, _) in (await CheckAll(by)).Where(it => it.Seating.Newcomers.Any(reader => reader.Member == member)))
         {
@@ -116,7 +116,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     }
 
     /// <summary>Checks every report whose key the reader holds, and moves those that have to move.</summary>
-    private async Task<List<(Disclosure Report, Seating Seating)>> CheckAll(Reading by)
+    private async Task<List<(Disclosure Report, Seating Seating)>> CheckAll(OpenReaderKey by)
     {
         await rounds.CatchUp();
         var all = new List<(Disclosure, Seating)>();
@@ -138,7 +138,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     }
 
     /// <summary>Nothing is shown before its line of the register is stored. What the check has changed is stored even after a refusal.</summary>
-    private async Task<(Refusal?, T?)> Work<T>(Reading by, string id, Func<Disclosure, Seating, Task<(Refusal? Refusal, T? Value)>> work, bool above = false)
+    private async Task<(Refusal?, T?)> Work<T>(OpenReaderKey by, string id, Func<Disclosure, Seating, Task<(Refusal? Refusal, T? Value)>> work, bool above = false)
         where T : class
     {
         await rounds.CatchUp();

@@ -19,7 +19,7 @@ public sealed record Unlocked(string Token, string? Recovery)
 }
 
 /// <summary>A 纪检委员 whose private key is open, for one request.</summary>
-public sealed class Reading(Actor actor, ECDiffieHellman pair) : IDisposable
+public sealed class OpenReaderKey(Actor actor, ECDiffieHellman pair) : IDisposable
 {
     public Actor Actor => actor;
 
@@ -86,7 +86,7 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         await Find(member) is { } row && ByPassphrase(row, passphrase) is { } secret ? new Unlocked(await Begin(session, secret, row.Salt), null) : null;
 
     /// <summary>Null: locked, or idle for 15 minutes. Otherwise those minutes begin anew.</summary>
-    public async Task<Reading?> Resume(Actor by, string session, string? token)
+    public async Task<OpenReaderKey?> Resume(Actor by, string session, string? token)
     {
         var now = clock.Now();
         if (await database.First<SessionRow>($"""
@@ -97,7 +97,7 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         }
 
         await database.Execute($"update disclosure_session set until = {now + Idle} where session = {session}");
-        return new Reading(by, Import(secret));
+        return new OpenReaderKey(by, Import(secret));
     }
 
     public Task Lock(string session) => store.Alone(transaction => transaction.Execute($"delete from disclosure_session where session = {session}"));

@@ -1,5 +1,4 @@
 using Grains.Funds;
-using Grains.Organisation;
 using Grains.Payments;
 using Grains.Rules;
 using Grains.Tables;

@@ -54,7 +54,7 @@ internal sealed record PastStanding(string Member, DateTimeOffset Until, string 
 
 /// <summary>The day of the branch's meeting, and the moment of the approval.</summary>
 [method: ExplicitConstructor]
-internal sealed record Admission(string Member, DateOnly Day, DateTimeOffset At);
+internal sealed record AdmissionDates(string Member, DateOnly Day, DateTimeOffset At);
 
 /// <summary>
 /// One member's dues, in memory. <see cref="Reprice"/> derives the months from standing, bases and requests, so a reader sees
@@ -78,7 +78,7 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
     public required List<DuesBase> Bases { get; init; }
     public required List<DuesRequest> Requests { get; init; }
     public required IEnumerable<PastStanding> Past { get; init; }
-    public Admission? Admission { get; init; }
+    public AdmissionDates? Admission { get; init; }
 
     public SortedDictionary<DateOnly, DuesMonth> Months { get; } = [];
     public (int Step, DateOnly? Month) Reminder { get; set; } = (payer.Step, payer.StepMonth);

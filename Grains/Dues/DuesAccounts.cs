@@ -46,7 +46,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
             select subject as member, at as until, from_node as node, from_category as category, from_relation as relation
             from organisation_change where subject in {members} and kind = 'Standing' and from_node is not null order by subject, version
             """)).ToLookup(static it => it.Member);
-        var admissions = (await database.Query<Admission>(
+        var admissions = (await database.Query<AdmissionDates>(
             $"select member, day, at from development_step where member in {members} and step = 'Admitted' order by version")).ToLookup(static it => it.Member);
         return [.. payers.Select(it => new DuesAccount(it, map, calendar, now)
         {

@@ -1,5 +1,4 @@
 using Grains.Funds;
-using Grains.Time;
 using Storage;
 
 namespace Grains.Dues;

@@ -31,6 +31,8 @@ public sealed class DutyQueries(HubDatabase database, HubCalendar calendar) : IF
         "已交、免交、减免待批、待核定或未到期的人月", "members' months that are paid, waived, awaiting relief, not priced or not yet due",
         "在 Hub 中计收党费的全部人月", "all members' months of dues in Hub");
 
+    public int Position => 50;
+
     public IReadOnlyList<Definition> Defines { get; } = [Duties, Attendance, CommitteeMeetings, DuesSettled];
 
     /// <summary>A condition: the organisation had a valid gathering (有效组织生活) in the period.</summary>

@@ -55,7 +55,7 @@ public sealed class Constituencies(HubDatabase database, IOrganisationStore orga
     public async Task<Constituency?> Find(Actor by, string id) => await organisation.Node(id, default) switch
     {
         { Kind: NodeKind.Group, Parent: { } branch } => await Find(by, branch),
-        { } node when !Outside.IsOutside(node.Path) => new Constituency(node, by),
+        { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, by),
         _ => null,
     };
 

@@ -16,7 +16,7 @@ public sealed class ElectionService(
 
     private delegate Task<Changes> Decision(Election election, Constituency unit, DateTimeOffset now);
 
-    public Task<Outcome> Call(Actor by, string node, CallElection asked) => commands.RunFor(by.Member, asked.RequestId, $"elect {node}", async now =>
+    public Task<CommandOutcome> Call(Actor by, string node, CallElection asked) => commands.RunFor(by.Member, asked.RequestId, $"elect {node}", async now =>
     {
         if (await constituencies.Find(by, node) is not { Sees: true } unit)
         {

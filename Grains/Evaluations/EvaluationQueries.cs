@@ -38,7 +38,7 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
 }
 
 [method: ExplicitConstructor]
-internal sealed record Participant(string Member, string Name, Category Category, bool Mobile);
+internal sealed record EvaluatedMember(string Member, string Name, Category Category, bool Mobile);
 
 public sealed class EvaluationQueries(HubDatabase database, Constituencies constituencies, SecretBoxes boxes, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
 {
@@ -121,7 +121,7 @@ public sealed class EvaluationQueries(HubDatabase database, Constituencies const
     }
 
     /// <summary>The branch's Party members, and those who take part in it with an activity card.</summary>
-    internal Task<IReadOnlyList<Participant>> Participants(NodeRow branch) => database.Query<Participant>($"""
+    internal Task<IReadOnlyList<EvaluatedMember>> Participants(NodeRow branch) => database.Query<EvaluatedMember>($"""
         select p.id as member, p.name, p.category,
             case when p.relation <> 'Registered' or exists (select 1 from membership s where s.member = p.id and s.kind = 'Card' and s.until is null) then 1 else 0 end as mobile
         from member p

@@ -33,7 +33,7 @@ public sealed class EvaluationService(
     CommandRunner commands, HubDatabase database, EvaluationQueries queries, Constituencies constituencies, SecretBoxes boxes, IGrainFactory factory,
     OfficeService offices, WorkingDays workingDays) : IFeature, IDueSource, INodeEnds
 {
-    public Task<Outcome> Start(Actor by, string node, StartEvaluation asked) => commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
+    public Task<CommandOutcome> Start(Actor by, string node, StartEvaluation asked) => commands.RunFor(by.Member, asked.RequestId, $"evaluate {node} {asked.Year}", async now =>
         await constituencies.Find(by, node) switch
         {
             null or { Sees: false } => Rulebook.NotFound,

@@ -16,7 +16,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
 {
     private const int DailyMost = 5;
 
-    public Task<Outcome> Open(Actor by, OpenTopic asked) => commands.RunFor(by.Member, asked.RequestId, $"topic {asked.Node}", async now =>
+    public Task<CommandOutcome> Open(Actor by, OpenTopic asked) => commands.RunFor(by.Member, asked.RequestId, $"topic {asked.Node}", async now =>
     {
         var (id, title, text) = (Ids.New(Topic.Prefix), CaseFile.Clean(asked.Title, most: RoomLimits.TopicCodePoints), CaseFile.Clean(asked.Text));
         var opening = new Entry(Topic.Opening, EntryKind.Message, now, by.Member, by.Name, asked.RequestId, Text: text);

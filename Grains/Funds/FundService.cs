@@ -13,7 +13,7 @@ public sealed class FundService(
     Receipts receipts, Orders orders, HubCalendar calendar) : IFeature
 {
     /// <summary>Answers the entry's id.</summary>
-    public Task<Outcome> Make(Actor by, string node, MakeFundEntry asked) => commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
+    public Task<CommandOutcome> Make(Actor by, string node, MakeFundEntry asked) => commands.RunFor(by.Member, asked.RequestId, $"funds {node} {asked.Kind} {asked.Fen}", async now =>
     {
         var rights = await directory.RightsOf(by);
         var (finance, leads) = (rights.Serves(node), rights.Leads(node));

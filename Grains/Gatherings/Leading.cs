@@ -3,7 +3,6 @@ using Grains.Inbox;
 using Grains.Members;
 using Grains.Rules;
 using Grains.Text;
-using Grains.Time;
 using Storage;
 using Storage.Journal;
 

@@ -87,7 +87,7 @@ internal sealed partial class Room
         // They hold in later gatherings too, so who only summoned this one does not set them.
         if (Rights.AskOfficer(set.By, Charter.NodePath) is { } refusal)
         {
-            return Refuse(Outside.IsOutside(Charter.NodePath) ? Rulebook.VirtualLeaderOnly : refusal);
+            return Refuse(OutsideTree.IsOutside(Charter.NodePath) ? Rulebook.VirtualLeaderOnly : refusal);
         }
 
         var text = PlainText.Clean(set.Text, lines: true);

@@ -28,7 +28,7 @@ internal sealed partial class Room : ITalk
         Terms = row.Terms;
         Epoch = row.Epoch;
         Fence = row.Fence;
-        Attendance = new AttendanceBook(inLifeGroup: VirtualBranches.Outside.KindOf(Charter.Node) == NodeKind.LifeGroup);
+        Attendance = new AttendanceBook(inLifeGroup: VirtualBranches.OutsideTree.KindOf(Charter.Node) == NodeKind.LifeGroup);
         Array.ForEach(Proceedings.Observers, Attendance.SitIn);
         Posting = new PostingBook(options);
         Moderation = new Moderation(this);

@@ -42,7 +42,7 @@ public static class RosterScope
 
     private static bool IsSentIn(GatheringCharter charter, Actor actor) =>
         actor.Offices.Any(o => o.Node == charter.Node && Rights.CommitteeRoles.Contains(o.Role))
-        && !Chat.Is(charter.Id) && !Outside.IsOutside(charter.NodePath)
+        && !Chat.Is(charter.Id) && !OutsideTree.IsOutside(charter.NodePath)
         && !actor.Path.StartsWith(charter.NodePath, StringComparison.Ordinal);
 
     /// <summary>
@@ -61,7 +61,7 @@ public static class RosterScope
             || (called && !type.Votes() && !type.IsLife() && Rights.Convenes(actor, path))
             || (type.Votes() && Rights.Chairs(actor, path))
             || (called && type.SpansUnits() && Rights.LeadsCentreOf(actor, path))
-            || (called && Outside.IsOutside(path) && Rights.Belongs(actor, path));
+            || (called && OutsideTree.IsOutside(path) && Rights.Belongs(actor, path));
     }
 
     public static Refusal? AskCall(GatheringCharter charter, Actor actor) => charter.Type switch
@@ -90,12 +90,12 @@ public static class RosterScope
     public static Refusal? AskRoster(GatheringCharter charter, Actor actor) =>
         Chat.Is(charter.Id) ? Rulebook.NotFound
         : !IsOfficer(charter, actor) ? Rulebook.OfficerOnly
-        : Outside.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? Rulebook.VirtualLeaderOnly
+        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? Rulebook.VirtualLeaderOnly
         : null;
 
     /// <summary>Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not who is above.</summary>
     public static bool KeepsAttendance(GatheringCharter charter, Actor actor) =>
-        (charter.Summoner == actor.Member && !Outside.IsOutside(charter.NodePath))
+        (charter.Summoner == actor.Member && !OutsideTree.IsOutside(charter.NodePath))
         || (charter.Type.Votes() && Rights.Chairs(actor, charter.NodePath))
         || actor.Offices.Any(o => o.Path == charter.NodePath && Rights.ModeratorRoles.Contains(o.Role));
 

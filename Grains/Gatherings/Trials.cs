@@ -13,7 +13,7 @@ public static class Trials
     /// </summary>
     public static Refusal? Ask(GatheringCharter charter) =>
         !charter.Trial ? null
-        : Outside.IsOutside(charter.NodePath) ? Rulebook.TrialOrganisation
+        : OutsideTree.IsOutside(charter.NodePath) ? Rulebook.TrialOrganisation
         : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || charter.WasPlanned()
             ? Rulebook.TrialPlain
         : null;

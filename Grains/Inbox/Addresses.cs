@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Dapper;
 using Grains.Accounts;
 using Grains.Rules;
 using Grains.Time;

@@ -51,7 +51,7 @@ public sealed class DingTalk(IOptions<DingTalkOptions> options, IOptions<InboxOp
     public override Uri Ask(string state) => new(_app.Or(DingTalkOptions.Host, "https://login.dingtalk.com"), $"/oauth2/auth?client_id={_app.Key}"
         + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&scope=openid&state={state}&prompt=consent");
 
-    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, Card card, Uri link)
+    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link)
     {
         var message = new
         {

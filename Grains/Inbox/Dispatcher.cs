@@ -358,7 +358,7 @@ public sealed partial class Dispatcher(
     }
 
     // The time is that of the event: sent again, it is the same card, and a new summons is another.
-    private Card CardOf(IEnumerable<DueLine> person, bool isNamed)
+    private MessageCard CardOf(IEnumerable<DueLine> person, bool isNamed)
     {
         var lines = person.OrderBy(static line => line.Urgency).ThenByDescending(static line => line.At).ToList();
         var count = lines.Count == 1 ? "一" : $" {lines.Count} ";
@@ -380,7 +380,7 @@ public sealed partial class Dispatcher(
             DuesDesk.Place => DuesDesk.Path,
             _ => "/me/notices",
         };
-        return new Card($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), workingDays)) { About = isNamed ? lines[0].About : null };
+        return new MessageCard($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), workingDays)) { About = isNamed ? lines[0].About : null };
     }
 
     private string TimeOf(DueLine line) => calendar.TimeOf(Escalation.EventAt(line.Urgency, line.At, workingDays));
@@ -475,7 +475,7 @@ public sealed partial class Dispatcher(
     private enum Fate { Reached, Refused, Away, Waits, Silent }
 
     /// <summary>What one person is told, and the ways that are left to reach them.</summary>
-    private sealed record Letter(Card Card, DueLine[] Lines, Contact[] Ways)
+    private sealed record Letter(MessageCard Card, DueLine[] Lines, Contact[] Ways)
     {
         /// <summary>When a way may work that does not now.</summary>
         public DateTimeOffset? Again { get; init; }

@@ -54,7 +54,7 @@ public sealed class Feishu(IOptions<FeishuOptions> options, IOptions<InboxOption
     public override Uri Ask(string state) => new(_app.Or(FeishuOptions.Host, "https://accounts.feishu.cn"), $"/open-apis/authen/v1/authorize?client_id={_app.App}"
         + $"&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&response_type=code&state={state}");
 
-    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, Card card, Uri link)
+    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link)
     {
         var shown = new
         {

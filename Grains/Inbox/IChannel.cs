@@ -22,7 +22,7 @@ internal static class Ways
 /// <summary>What a phone shows: that there is something, never what. Its link alone signs nobody in.</summary>
 /// <param name="Path">Where it leads within the hub.</param>
 /// <param name="Until">From when on it is worth nothing.</param>
-public sealed record Card(string Text, string Path, DateTimeOffset Until)
+public sealed record MessageCard(string Text, string Path, DateTimeOffset Until)
 {
     /// <summary>The kind and the topic, for messengers alone and where the organisation's policy lets them name it.</summary>
     public string? About { get; init; }
@@ -92,5 +92,5 @@ public interface IChannel
     int AtOnce { get; }
 
     /// <summary>The same card sent again within half an hour reaches nobody twice.</summary>
-    Task<Delivery> Send(IReadOnlyCollection<string> addresses, Card card);
+    Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card);
 }

@@ -66,7 +66,7 @@ public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOp
     /// <summary>They go one by one through one connection: nobody sees who else got it.</summary>
     public int AtOnce => 20;
 
-    public Task<Delivery> Send(IReadOnlyCollection<string> addresses, Card card) =>
+    public Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card) =>
         Send(addresses, card.Text, $"{new Uri(hub.Value.Url, card.Path)}\n");
 
     /// <summary>An address that a mail can go to, as it is stored; null: it is none, or more than that.</summary>

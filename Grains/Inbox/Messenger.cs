@@ -72,7 +72,7 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
 
     protected Uri Back => new(hub.Url, Entrance + "/back");
 
-    public async Task<Delivery> Send(IReadOnlyCollection<string> addresses, Card card)
+    public async Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card)
     {
         if (hold is not null && await hold.IsOn())
         {
@@ -164,7 +164,7 @@ public abstract partial class Messenger(MessengerOptions options, InboxOptions h
             : new Delivery(clock.Now() + Doubt, (Miss.Refused, refused), (Miss.Unsure, asked), (Miss.Away, left));
     }
 
-    protected abstract Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, Card card, Uri link);
+    protected abstract Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link);
 
     protected abstract Task<OutsidePerson?> Holder(string code);
 

@@ -52,14 +52,14 @@ public sealed partial class WeCom(IOptions<WeComOptions> options, IOptions<Inbox
     protected override Uri Scan(string state) => new(_app.Or(WeComOptions.Host, "https://login.work.weixin.qq.com"), $"/wwlogin/sso/login?login_type=CorpApp"
         + $"&appid={_app.Corp}&agentid={_app.Agent}&redirect_uri={Uri.EscapeDataString(Back.AbsoluteUri)}&state={state}");
 
-    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, Card card, Uri link)
+    protected override async Task<Delivery> Deliver(IReadOnlyCollection<string> addresses, MessageCard card, Uri link)
     {
         var message = new
         {
             touser = string.Join('|', addresses),
             msgtype = "textcard",
             agentid = _app.Agent,
-            textcard = new { title = Card.Cut(card.Text, TitleBytes), description = "点击查看", url = link },
+            textcard = new { title = MessageCard.Cut(card.Text, TitleBytes), description = "点击查看", url = link },
             enable_duplicate_check = 1,
         };
         var reply = await Call(token => Http.PostAsJsonAsync(Of($"message/send?access_token={token}"), message));

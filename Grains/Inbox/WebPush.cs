@@ -92,7 +92,7 @@ public sealed partial class WebPush(
             member);
     }
 
-    public async Task<Delivery> Send(IReadOnlyCollection<string> addresses, Card card)
+    public async Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card)
     {
         if (await hold.IsOn())
         {
@@ -119,17 +119,17 @@ public sealed partial class WebPush(
     }
 
     /// <summary>Sends one message to a browser that is not kept. Null: it was sent.</summary>
-    public async Task<Miss?> Try(PushBrowser browser, Card card) =>
+    public async Task<Miss?> Try(PushBrowser browser, MessageCard card) =>
         await hold.IsOn() ? Miss.Away : IsSound(browser) ? await Show(new Owned("", browser.Endpoint!, browser.P256dh!, browser.Auth!), card, await Hub()) : Miss.Refused;
 
     public void Dispose() => _hub?.Dispose();
 
-    private async Task<Miss?> Show(Owned browser, Card card, VapidAuthentication known)
+    private async Task<Miss?> Show(Owned browser, MessageCard card, VapidAuthentication known)
     {
         var subscription = new PushSubscription { Endpoint = browser.Endpoint };
         subscription.SetKey(PushEncryptionKeyName.P256DH, browser.P256dh);
         subscription.SetKey(PushEncryptionKeyName.Auth, browser.Auth);
-        var message = new PushMessage(JsonSerializer.Serialize(new { text = Card.Cut(card.Text, TextBytes), path = card.Path }, Plain))
+        var message = new PushMessage(JsonSerializer.Serialize(new { text = MessageCard.Cut(card.Text, TextBytes), path = card.Path }, Plain))
         {
             // A newer one about the same gathering takes its place; after its end it is not shown at all.
             Topic = card.Path.Split('/') is [_, _, var place, ..] ? place : card.Path[1..],

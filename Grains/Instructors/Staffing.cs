@@ -8,7 +8,6 @@ using Grains.Rules;
 using Grains.Statistics;
 using Grains.Time;
 using Storage;
-using Storage.Queries;
 
 namespace Grains.Instructors;
 
@@ -32,6 +31,8 @@ public sealed record PartyWorker(string Member, string Name, string Node, string
 public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, DistrictTotals districts, HubCalendar calendar, TimeProvider clock)
     : IFeature, IFigures, INodeEnds, ITallies
 {
+    public int Position => 30;
+
     IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.Workers];
 
     bool IFigures.AddsUp => false;

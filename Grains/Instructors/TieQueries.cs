@@ -39,6 +39,8 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
     private const int VisitsShownDays = 30;
     private const int OfferedMost = 5;
 
+    public int Position => 40;
+
     IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.Visited];
 
     /// <summary>The period in which each enterprise is to be visited once.</summary>

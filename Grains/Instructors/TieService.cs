@@ -19,7 +19,7 @@ public sealed class TieService(
     public const string Overloaded = "overloaded";
 
     /// <summary>By who keeps the files of both the enterprise's node and the post's; or by the holder, where the enterprise is offered to them.</summary>
-    public Task<Outcome> Tie(Actor by, string id, TieEnterprise asked) => commands.RunFor(by.Member, asked.RequestId, $"tie {id} {asked.Member}", async now =>
+    public Task<CommandOutcome> Tie(Actor by, string id, TieEnterprise asked) => commands.RunFor(by.Member, asked.RequestId, $"tie {id} {asked.Member}", async now =>
     {
         if (await enterprises.One(id) is not { } enterprise)
         {

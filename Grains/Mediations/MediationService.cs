@@ -16,7 +16,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     private static readonly Limit Extension = Limit.CalendarDays(30);
 
     /// <summary>What is written here is for the mediator. The other side learns of the case when the mediator invites it.</summary>
-    public Task<Outcome> Raise(Actor by, RaiseMediation asked) => commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
+    public Task<CommandOutcome> Raise(Actor by, RaiseMediation asked) => commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
     {
         if (asked.Own is null && !MediationQueries.IsLiaison(by))
         {

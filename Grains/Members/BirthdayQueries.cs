@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Storage;
-using Storage.Queries;
 
 namespace Grains.Members;
 

@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Dapper;
 using Grains.Clock;
 using Grains.Filings;
-using Grains.Organisation;
 using Grains.Time;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

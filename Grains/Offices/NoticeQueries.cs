@@ -3,7 +3,6 @@ using Grains.Accounts;
 using Grains.Censuses;
 using Grains.Gatherings;
 using Grains.Inbox;
-using Grains.Organisation;
 using Grains.Plans;
 using Grains.Rules;
 using Storage;

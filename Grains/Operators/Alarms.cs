@@ -71,7 +71,7 @@ public sealed partial class Alarms(
         ? await Send(to, Usual) : new Trial(Miss.Refused, null);
 
     /// <summary>The same to the browser that the operator is using. Alarms do not go there.</summary>
-    public async Task<Trial> Try(PushBrowser browser) => new(await push.Try(browser, new Card($"{Usual} · {calendar.TimeOf(clock.Now())}", Page, clock.Now() + Lapses)), null);
+    public async Task<Trial> Try(PushBrowser browser) => new(await push.Try(browser, new MessageCard($"{Usual} · {calendar.TimeOf(clock.Now())}", Page, clock.Now() + Lapses)), null);
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -172,7 +172,7 @@ public sealed partial class Alarms(
             return new Trial(Miss.Away, null);
         }
 
-        var delivery = await channel.Send([to.Address], new Card($"{text} · {time}", Page, now + Lapses) { ForOperator = true });
+        var delivery = await channel.Send([to.Address], new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true });
         return new Trial(delivery.Of(to.Address), delivery.Why);
     }
 

@@ -7,7 +7,7 @@ namespace Grains.Organisation;
 
 /// <summary>One person as a line of a file has them. What the line leaves empty is null.</summary>
 /// <param name="Lineage">Their organisation, from the root down.</param>
-internal sealed record ListedPerson(RosterPlace At, RosterNode[] Lineage, string Name, Category Category, Relation Relation)
+internal sealed record ListedPerson(SheetLine At, RosterNode[] Lineage, string Name, Category Category, Relation Relation)
 {
     public RosterNode Node => Lineage[^1];
 
@@ -92,7 +92,7 @@ internal sealed partial class RosterCells(TableReading reading, DateOnly today)
                 $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}");
         }
 
-        return new ListedPerson(new RosterPlace(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
+        return new ListedPerson(new SheetLine(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
         {
             IsPlaced = isPlaced, SaysCategory = (told ?? stated) is not null, SaysRelation = row.Plain(RosterColumn.Relation).Length > 0,
             Phone = phone, Joined = joined, IsJoinedUnknown = isJoinedUnknown, Number = row.Plain(RosterColumn.Number),

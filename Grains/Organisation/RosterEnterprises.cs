@@ -1,6 +1,5 @@
 using System.Globalization;
 using Grains.Enterprises;
-using Grains.Organisation.Tree;
 using Grains.Tables;
 
 namespace Grains.Organisation;
@@ -11,9 +10,9 @@ namespace Grains.Organisation;
 /// </summary>
 internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, RosterPlaces places, List<TableProblem> problems)
 {
-    private readonly Dictionary<(string Name, string Region), RosterPlace> _listed = [];
+    private readonly Dictionary<(string Name, string Region), SheetLine> _listed = [];
     // Which node covers whom is known once every organisation is.
-    private readonly List<(RosterPlace At, RosterEnterprise Enterprise, string Path, UnitCover? Cover)> _read = [];
+    private readonly List<(SheetLine At, RosterEnterprise Enterprise, string Path, UnitCover? Cover)> _read = [];
 
     public int Rows { get; private set; }
 
@@ -23,7 +22,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     public void Read(TableRecord row)
     {
         Rows++;
-        var (before, at) = (problems.Count, new RosterPlace(row.Sheet.Name, row.Line));
+        var (before, at) = (problems.Count, new SheetLine(row.Sheet.Name, row.Line));
         var path = Text(row, RosterColumn.Path, Table.CellMost, needed: true);
         var name = Text(row, RosterColumn.Enterprise, RosterPath.NameMost, needed: true);
         var region = Text(row, RosterColumn.Region, EnterpriseService.FieldMost);
@@ -83,7 +82,7 @@ internal sealed class RosterEnterprises(RosterBook book, RosterOptions options, 
     };
 
     private TableProblem? Judge(
-        RosterPlace at, RosterEnterprise enterprise, NodeKind kind,
+        SheetLine at, RosterEnterprise enterprise, NodeKind kind,
         ILookup<(string Name, string Region), RosterEnterprise> there, HashSet<string> owned)
     {
         if (Tidied(enterprise) is var tidied && there[(tidied.Name, tidied.Region)].ToList() is { Count: > 0 } known)

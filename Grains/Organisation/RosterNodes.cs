@@ -8,9 +8,9 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
 {
     private const int RegionDigits = 6;
 
-    private readonly Dictionary<string, RosterPlace> _listed = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SheetLine> _listed = new(StringComparer.Ordinal);
     // Sectors may stand further down than those who hang on them.
-    private readonly List<(RosterPlace At, RosterNode Node, string Sector)> _sectors = [];
+    private readonly List<(SheetLine At, RosterNode Node, string Sector)> _sectors = [];
 
     public int Rows { get; private set; }
 
@@ -49,7 +49,7 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
             problems.Add(RosterProblem.PathScope(line));
             return;
         }
-        var at = new RosterPlace(row.Sheet.Name, line);
+        var at = new SheetLine(row.Sheet.Name, line);
         if (!_listed.TryAdd(node.Id, at))
         {
             problems.Add(RosterProblem.NodeTwice(at, _listed[node.Id]));
@@ -122,7 +122,7 @@ internal sealed class RosterNodes(RosterBook book, RosterOptions options, Roster
         }
     }
 
-    private void Note(RosterPlace at, RosterNode node, string region, string sector)
+    private void Note(SheetLine at, RosterNode node, string region, string sector)
     {
         if (tree.IsAdded(node))
         {

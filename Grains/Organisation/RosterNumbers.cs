@@ -11,7 +11,7 @@ namespace Grains.Organisation;
 internal sealed class RosterNumbers
 {
     private readonly IReadOnlySet<string> _issued;
-    private readonly Dictionary<string, RosterPlace> _lines = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SheetLine> _lines = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _last = new(StringComparer.Ordinal);
     private readonly int _region;
 
@@ -26,7 +26,7 @@ internal sealed class RosterNumbers
     }
 
     /// <summary>Judges a number that the roster gives; null problem: <paramref name="number"/> is taken for this line.</summary>
-    public TableProblem? Give(string cell, RosterPlace at, out string number)
+    public TableProblem? Give(string cell, SheetLine at, out string number)
     {
         var line = at.Line;
         if (RegistrationNumber.Parse(cell, out number) is { } refusal)

@@ -4,7 +4,7 @@ using Grains.Tables;
 namespace Grains.Organisation;
 
 /// <summary>Where a record stands: its line, and its sheet where the file has several.</summary>
-internal readonly record struct RosterPlace(string Sheet, int Line);
+internal readonly record struct SheetLine(string Sheet, int Line);
 
 /// <summary>
 /// What must be mended in a roster before anything is imported. Sentences name the kind of cell and, where it helps to find
@@ -82,7 +82,7 @@ internal static class RosterProblem
     internal static TableProblem NumberMonth(int line) =>
         new(line, "number-month", "登记号码里的年月无效", "year and month in the number are invalid")
         { Field = RosterColumn.Number.Id };
-    internal static TableProblem NumberTwice(RosterPlace at, RosterPlace first) =>
+    internal static TableProblem NumberTwice(SheetLine at, SheetLine first) =>
         new(at.Line, "number-twice", $"登记号码与{InZh(at, first)}重复", $"the registration number stands on {InEn(at, first)} already")
         { Field = RosterColumn.Number.Id };
     internal static TableProblem NumberTaken(int line) =>
@@ -93,7 +93,7 @@ internal static class RosterProblem
         .In(RosterColumn.Number);
     internal static TableProblem NumbersSpent(int line) =>
         new(line, "numbers-spent", "该地区该月的登记号码已经用完", "no registration number is left for this region and month");
-    internal static TableProblem PersonTwice(RosterPlace at, RosterPlace first) =>
+    internal static TableProblem PersonTwice(SheetLine at, SheetLine first) =>
         new(at.Line, "person-twice", $"与{InZh(at, first)}是同一个人", $"the same person stands on {InEn(at, first)}");
     internal static TableProblem PersonKnown(int line) =>
         new(line, "person-known", "系统中已有同名同电话的人员，但不在你可以导入的范围内",
@@ -133,7 +133,7 @@ internal static class RosterProblem
         { Field = RosterColumn.Post.Id };
     internal static TableProblem PathScope(int line) =>
         new(line, "path-scope", "该组织不在你可以导入的范围内", "this organisation is outside of what you may import into");
-    internal static TableProblem NodeTwice(RosterPlace at, RosterPlace first) =>
+    internal static TableProblem NodeTwice(SheetLine at, SheetLine first) =>
         new(at.Line, "node-twice", $"该组织已在{InZh(at, first)}列出", $"this organisation is listed on {InEn(at, first)} already");
     internal static TableProblem NodeKnown(int line) =>
         new(line, "node-known", "系统中已有该组织，且与此行不同；导入只增加，不修改", "the hub has this organisation already and it differs from this line: an import only adds");
@@ -148,7 +148,7 @@ internal static class RosterProblem
         new(line, "sector-kind", "条线上级只能是党委、联盟、集群或网格，党小组不挂条线", "a sector's line is led by a committee, an alliance, a cluster or a grid, and no group hangs on one");
     internal static TableProblem SectorCycle(int line) =>
         new(line, "sector-cycle", "条线上级一路向上又回到该组织，形成了循环", "the sector's line leads from this organisation back to itself");
-    internal static TableProblem EnterpriseTwice(RosterPlace at, RosterPlace first) =>
+    internal static TableProblem EnterpriseTwice(SheetLine at, SheetLine first) =>
         new(at.Line, "enterprise-twice", $"该企业已在{InZh(at, first)}列出", $"this enterprise is listed on {InEn(at, first)} already");
     internal static TableProblem EnterpriseKnown(int line) =>
         new(line, "enterprise-known", "系统中已有该企业，且与此行不同；导入只增加，不修改", "the hub has this enterprise already and it differs from this line: an import only adds");
@@ -169,7 +169,7 @@ internal static class RosterProblem
     internal static TableProblem DeclaredMost(int line) =>
         new(line, "declared-most", "一家企业最多申报 500 人", "an enterprise declares at most 500 people");
 
-    private static string InZh(RosterPlace at, RosterPlace other) => at.Sheet == other.Sheet ? $"第 {other.Line} 行" : $"工作表“{other.Sheet}”第 {other.Line} 行";
+    private static string InZh(SheetLine at, SheetLine other) => at.Sheet == other.Sheet ? $"第 {other.Line} 行" : $"工作表“{other.Sheet}”第 {other.Line} 行";
 
-    private static string InEn(RosterPlace at, RosterPlace other) => at.Sheet == other.Sheet ? $"line {other.Line}" : $"sheet {other.Sheet}, line {other.Line},";
+    private static string InEn(SheetLine at, SheetLine other) => at.Sheet == other.Sheet ? $"line {other.Line}" : $"sheet {other.Sheet}, line {other.Line},";
 }

@@ -20,10 +20,10 @@ internal sealed class RosterReader
     private readonly RosterUpdates _updates;
     private readonly RosterOffices _offices;
     /// <summary>Where each person stood first: new ones by their key, the others by their id.</summary>
-    private readonly Dictionary<string, RosterPlace> _listed = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SheetLine> _listed = new(StringComparer.Ordinal);
     /// <summary>Lines that may correct somebody. A later line may be that person for certain.</summary>
     private readonly List<(ListedPerson Line, List<(RosterPerson Person, int Agreements)> Likely)> _undecided = [];
-    private readonly List<(int Member, RosterPlace At, DateOnly Month)> _unnumbered = [];
+    private readonly List<(int Member, SheetLine At, DateOnly Month)> _unnumbered = [];
 
     public RosterReader(RosterBook book, RosterOptions options, RosterTree tree, RosterPlaces places, TableReading reading)
     {

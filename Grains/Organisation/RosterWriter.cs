@@ -3,10 +3,9 @@ using System.Globalization;
 using Dapper;
 using Grains.Dues;
 using Grains.Offices;
-using Grains.Rules;
-using Storage.Journal;
 using Storage;
 using Storage.Audit;
+using Storage.Journal;
 
 namespace Grains.Organisation;
 

@@ -29,7 +29,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     /// <summary>So that one that both have forgotten does not stay among their open cases for ever.</summary>
     private static readonly Limit Longest = Limit.Months(12);
 
-    public Task<Outcome> Ask(Actor by, AskPeer asked) => commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now =>
+    public Task<CommandOutcome> Ask(Actor by, AskPeer asked) => commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now =>
         PeerCards.PostOf(by) is not { } post ? Rulebook.PeerSecretaryOnly
         : asked.Member is null ? Rulebook.NotFound
         : await cards.NameOf(by.Member) is null ? Rulebook.PeerCardFirst

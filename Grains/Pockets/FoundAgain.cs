@@ -5,7 +5,6 @@ using Grains.Districts;
 using Grains.Statistics;
 using Grains.Time;
 using Storage;
-using Storage.Queries;
 
 namespace Grains.Pockets;
 
@@ -24,6 +23,8 @@ public sealed record GridCard(string Node, string Name, [property: JsonIgnore] s
 /// <summary>Pocket members who came back: after an invitation or a visit, or by the card of a grid.</summary>
 public sealed class FoundAgain(HubDatabase database, DistrictTotals districts, HubCalendar calendar) : IFeature, IFigures, ITallies
 {
+    public int Position => 20;
+
     IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.FoundAgain];
 
     /// <summary>A member belongs to the period and node of their first invitation or visit, so that no sum counts anybody twice.</summary>

@@ -28,7 +28,7 @@ public sealed class PostElections(
     CommandRunner commands, HubDatabase database, PostQueries queries, Constituencies constituencies, OfficeService offices, MeetingPolicies policies,
     SecretBoxes boxes, IGrainFactory grains, HubCalendar calendar, TimeProvider clock) : IFeature
 {
-    public Task<Outcome> Call(Actor by, string node, CallPostElection asked) => commands.RunFor(by.Member, asked.RequestId, $"post {node} {asked.Role}", async now =>
+    public Task<CommandOutcome> Call(Actor by, string node, CallPostElection asked) => commands.RunFor(by.Member, asked.RequestId, $"post {node} {asked.Role}", async now =>
     {
         if (await constituencies.Find(by, node) is not { Sees: true } branch)
         {

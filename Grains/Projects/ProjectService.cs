@@ -28,7 +28,7 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
     private const int PicturesMost = 9;
 
     /// <summary>Answers the project's id.</summary>
-    public Task<Outcome> Offer(Actor by, OfferProject asked) => commands.RunFor(by.Member, asked.RequestId, $"offer project {asked.Node}", now =>
+    public Task<CommandOutcome> Offer(Actor by, OfferProject asked) => commands.RunFor(by.Member, asked.RequestId, $"offer project {asked.Node}", now =>
     {
         var (id, today) = (Ids.New("pj-"), calendar.DateOf(now));
         return Task.FromResult(

@@ -16,7 +16,7 @@ public sealed class FormService(
     /// <summary>A form without questions is shown this long before it sends itself.</summary>
     internal static readonly TimeSpan Notice = TimeSpan.FromDays(3);
 
-    public Task<Outcome> Issue(Actor by, string id, IssueForm asked) => commands.RunFor(by.Member, asked.RequestId, $"issue {id} {asked.Period}", async now =>
+    public Task<CommandOutcome> Issue(Actor by, string id, IssueForm asked) => commands.RunFor(by.Member, asked.RequestId, $"issue {id} {asked.Period}", async now =>
     {
         if (await organisation.Node(id, default) is not { } node || Rights.AskPersonnel(by, node.Path) is not null)
         {

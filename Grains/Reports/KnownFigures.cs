@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using Grains.Statistics;
-using Folded = Grains.Text.Folded;
+using Grains.Text;
 
 namespace Grains.Reports;
 

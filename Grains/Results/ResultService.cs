@@ -47,7 +47,7 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
     private const int WaitingMost = 20;
     private static readonly DateOnly Earliest = new(2000, 1, 1);
 
-    public Task<Outcome> Enter(Actor by, EnterResult asked) => commands.RunFor(by.Member, asked.RequestId, $"result {asked.Node} {asked.Day:O}", async now =>
+    public Task<CommandOutcome> Enter(Actor by, EnterResult asked) => commands.RunFor(by.Member, asked.RequestId, $"result {asked.Node} {asked.Day:O}", async now =>
     {
         if (await Unit(by, asked.Node) is not { } node)
         {

@@ -36,7 +36,7 @@ public sealed record DutyCaller(Actor? Officer, LinkedContact? Contact)
 
 /// <param name="Booked">Slots that somebody has, of which <paramref name="BookedAhead"/> have not begun.</param>
 [method: ExplicitConstructor]
-internal sealed record DutyRow(
+internal sealed record DutyDayRow(
     string Id, string Agency, string AgencyName, string Node, DateTimeOffset StartsAt, DateTimeOffset EndsAt, int SlotMinutes, string Place, bool ByRota, string? SwapWith, string SwapBy,
     DateTimeOffset? CancelledAt, string Reason, int Booked, int BookedAhead, long Version)
 {

@@ -39,7 +39,7 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
             : await database.First<long>(overlapping) > 0 ? Rulebook.RotaTwice
             : new Changes().Must($"update agency set name = name where id = {asked.Agency}").Then(Insert(id, asked.Agency!, midnight, hours, byRota: false))
                 .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
-                .Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyRow.Notice, id);
+                .Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyDayRow.Notice, id);
     });
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest asked) => commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now =>
@@ -82,11 +82,11 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
         values ({id}, {agency}, {midnight.AddMinutes(hours.Starts)}, {midnight.AddMinutes(hours.Ends)}, {hours.SlotMinutes}, {hours.Place}, {byRota})
         """);
 
-    internal async Task<Changes> Cancel(DutyRow row, string reason, DateTimeOffset now) =>
+    internal async Task<Changes> Cancel(DutyDayRow row, string reason, DateTimeOffset now) =>
         row.Lock().Then(await CallOff(row, reason, now)).Must($"update duty_day set cancelled_at = {now}, reason = {reason} where id = {row.Id}");
 
     /// <summary>Ends what hung on this agency's having this day: appointments, the waiting list, and consents to a swap.</summary>
-    private async Task<Changes> CallOff(DutyRow row, string reason, DateTimeOffset now)
+    private async Task<Changes> CallOff(DutyDayRow row, string reason, DateTimeOffset now)
     {
         Sql booked = $"select member from appointment where duty = {row.Id} and state = 'Booked' and ends_at > {now}";
         return (await notices.Send(new ActivityNotice(ActivityNews.DutyCancelled, row.Id, $"{row.AgencyName} {row.Time.Text(calendar)}", reason, now), booked, urgency: Inbox.Urgency.Alarm))

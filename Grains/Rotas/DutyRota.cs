@@ -99,7 +99,7 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
         List<RotaTurn> turns =
             [.. past.Where(static it => it.CancelledAt is null).Select(static it => new RotaTurn(it.Agency, it.At, it.Entered?.Moment()))];
         Sql again = $"on conflict (agency) do update set since = excluded.since";
-        var changes = new Changes().TellOpenPages(DutyRow.Notice, node).Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
+        var changes = new Changes().TellOpenPages(DutyDayRow.Notice, node).Insert($"rota_agency (agency, since)", members, static it => $"{it.Id}, {it.Since}", again);
         foreach (var day in open)
         {
             var at = Midnight(day).AddMinutes(plan.Hours.Starts);

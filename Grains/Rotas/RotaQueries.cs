@@ -44,11 +44,11 @@ public sealed class RotaQueries(HubDatabase database, HubCalendar calendar, Time
     internal Task<IReadOnlyList<DutyAgency>> Agencies(string node) =>
         database.Query<DutyAgency>($"select id, name from agency where node = {node} and kind <> 'Unit' and removed_at is null order by position, id");
 
-    internal async Task<DutyRow?> SpokenFor(DutyCaller by, string id) => await Read($"d.id = {id}") is [var row] && by.SpeaksFor(row.Agency, row.Node) ? row : null;
+    internal async Task<DutyDayRow?> SpokenFor(DutyCaller by, string id) => await Read($"d.id = {id}") is [var row] && by.SpeaksFor(row.Agency, row.Node) ? row : null;
 
-    internal Task<IReadOnlyList<DutyRow>> Read(Sql which) => database.Query<DutyRow>($"""
-        select d.*, a.name as agency_name, a.node, (select count(*) from appointment where duty = d.id and {DutyRow.Holds}) as booked,
-            (select count(*) from appointment where duty = d.id and {DutyRow.Holds} and starts_at > {clock.Now()}) as booked_ahead
+    internal Task<IReadOnlyList<DutyDayRow>> Read(Sql which) => database.Query<DutyDayRow>($"""
+        select d.*, a.name as agency_name, a.node, (select count(*) from appointment where duty = d.id and {DutyDayRow.Holds}) as booked,
+            (select count(*) from appointment where duty = d.id and {DutyDayRow.Holds} and starts_at > {clock.Now()}) as booked_ahead
         from duty_day d join agency a on a.id = d.agency where {which} order by d.starts_at, a.position, d.id
         """);
 

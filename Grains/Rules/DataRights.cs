@@ -66,7 +66,7 @@ public static class DataRights
     {
         foreach (var office in actor.Offices)
         {
-            if (roles.Contains(office.Role) && !Outside.IsOutside(office.Path) && nodePath.StartsWith(office.Path, StringComparison.Ordinal))
+            if (roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path) && nodePath.StartsWith(office.Path, StringComparison.Ordinal))
             {
                 return true;
             }
@@ -76,6 +76,6 @@ public static class DataRights
     }
 
     private static List<string> PathsOf(Actor actor, params Role[] roles) =>
-        [.. actor.Offices.Where(office => roles.Contains(office.Role) && !Outside.IsOutside(office.Path))
+        [.. actor.Offices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
             .Select(static office => office.Path).Distinct().Order(StringComparer.Ordinal)];
 }

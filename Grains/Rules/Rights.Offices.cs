@@ -44,7 +44,7 @@ public static partial class Rights
 
     /// <summary>Calls and chairs the node's meetings that vote. A post above the node doesn't give this right.</summary>
     public static bool Chairs(Actor actor, string nodePath) =>
-        !Outside.IsOutside(nodePath) && actor.Offices.Any(o => o.Path == nodePath && (o.Role == Role.Secretary || o.StandsIn));
+        !OutsideTree.IsOutside(nodePath) && actor.Offices.Any(o => o.Path == nodePath && (o.Role == Role.Secretary || o.StandsIn));
 
     public static bool LeadsCentreOf(Actor actor, string gridPath) => actor.Offices.Any(o => o.CentreOf == gridPath);
 
@@ -65,7 +65,7 @@ public static partial class Rights
     /// and the refusal says that there is nothing. What members founded themselves has no desk.
     /// </summary>
     public static Refusal? AskDesk(Actor actor, string node) =>
-        actor.Offices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !Outside.IsOutside(o.Path)) ? null : Rulebook.NotFound;
+        actor.Offices.Any(o => o.Node == node && DeskRoles.Contains(o.Role) && !OutsideTree.IsOutside(o.Path)) ? null : Rulebook.NotFound;
 
     /// <summary>Whether an officer of a desk may hand over what another has in hand: its secretary and deputy.</summary>
     public static bool LeadsDesk(Actor actor, string node) =>
@@ -76,7 +76,7 @@ public static partial class Rights
     /// deputy or organisation officer of the node or of one above it.
     /// </summary>
     public static Refusal? AskPersonnel(Actor actor, string nodePath) =>
-        actor.Offices.Any(o => KeepsFiles(o.Role) && !Outside.IsOutside(o.Path) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.PersonnelOnly;
+        actor.Offices.Any(o => KeepsFiles(o.Role) && !OutsideTree.IsOutside(o.Path) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.PersonnelOnly;
 
     /// <summary>
     /// Whether an officer decides about a node from above: secretary, deputy or organisation officer of a node above

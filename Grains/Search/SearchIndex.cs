@@ -14,7 +14,7 @@ namespace Grains.Search;
 /// <param name="Id">Its place among all, by time.</param>
 /// <param name="Seq">0: the study item itself.</param>
 [method: ExplicitConstructor]
-internal sealed record Candidate(long Id, string Place, long Seq)
+internal sealed record SearchCandidate(long Id, string Place, long Seq)
 {
     public DateTimeOffset At => DateTimeOffset.FromUnixTimeMilliseconds(Id >> SearchIndex.PlaceBits);
 }
@@ -77,15 +77,15 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
     }
 
     /// <summary>What holds all of these keys in one of these places, the newest first.</summary>
-    internal Task<IReadOnlyList<Candidate>> Find(int[] keys, int[] places, long before, int count, CancellationToken cancellation)
+    internal Task<IReadOnlyList<SearchCandidate>> Find(int[] keys, int[] places, long before, int count, CancellationToken cancellation)
     {
         if (database.Product != "sqlite")
         {
-            return database.Query<Candidate>($"select id, place, seq from search_find({keys}, {places}, {before}, {count})", cancellation);
+            return database.Query<SearchCandidate>($"select id, place, seq from search_find({keys}, {places}, {before}, {count})", cancellation);
         }
 
         var wanted = string.Join(" AND ", keys.Select(Token).Prepend($"({string.Join(" OR ", places.Select(Token))})"));
-        return database.Query<Candidate>($"""
+        return database.Query<SearchCandidate>($"""
             select t.id, t.place, t.seq from search_keys join search_text t on t.id = search_keys.rowid
             where search_keys match {wanted} and search_keys.rowid < {before} order by search_keys.rowid desc limit {count}
             """, cancellation);

@@ -111,7 +111,7 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
     }
 
     /// <summary>Reads the places of these as they are now. The answer says what one of them is for the member; null: nothing.</summary>
-    private async Task<Func<Candidate, There?>> Read(Actor by, Dictionary<string, OwnChat> own, IReadOnlyList<Candidate> found, CancellationToken cancellation)
+    private async Task<Func<SearchCandidate, There?>> Read(Actor by, Dictionary<string, OwnChat> own, IReadOnlyList<SearchCandidate> found, CancellationToken cancellation)
     {
         var (now, ids, rooms) = (clock.GetUtcNow(), found.Select(static it => it.Id).ToArray(), found.Select(static it => it.Place).Distinct().ToArray());
         var items = await readers.Readable(by, [.. rooms.Where(StudyRules.IsItem)], cancellation);
@@ -143,7 +143,7 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
         }
 
         // Where the day of an item was changed before it appeared, only the last one stands.
-        There? Article(Candidate at) => items.GetValueOrDefault(at.Place) is { } stands && at.At <= now && stands.Min(static it => it.At) == at.At
+        There? Article(SearchCandidate at) => items.GetValueOrDefault(at.Place) is { } stands && at.At <= now && stands.Min(static it => it.At) == at.At
             ? new There(SearchKind.Article, stands[0].Title, Prose.Plain(articles[at.Place]), stands[0].NodeName, IsNamed: true) : null;
 
         There? Said(Row row, Entry entry)

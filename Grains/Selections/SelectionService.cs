@@ -19,7 +19,7 @@ public sealed class SelectionService(
     private const int PublicDaysLeast = 10;
     private const int PublicDaysMost = 180;
 
-    public Task<Commands.Outcome> Open(Actor by, OpenSelection asked) => commands.RunFor(by.Member, asked.RequestId, $"open-selection {asked.Enterprise}", async now =>
+    public Task<Commands.CommandOutcome> Open(Actor by, OpenSelection asked) => commands.RunFor(by.Member, asked.RequestId, $"open-selection {asked.Enterprise}", async now =>
     {
         var (id, today) = (Ids.New("sl-"), calendar.DateOf(now));
         return await registry.One(asked.Enterprise) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.NotFound

@@ -40,13 +40,13 @@ public sealed class ServiceRequests(
     }
 
     /// <summary>Answers the id of the case. A question or a code that comes again gives the same one.</summary>
-    public async Task<Outcome> File(Actor by, FileServiceRequest asked)
+    public async Task<CommandOutcome> File(Actor by, FileServiceRequest asked)
     {
         var outcome = await commands.RunFor(by.Member, asked.RequestId, $"service {asked.Service} {asked.Question}", now => Decide(by, asked, now));
         // The question has a log of its own. Where this fails the filer sends again, and only this is left to do.
         return outcome.Refusal is null && asked.Question is { } question
             && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal is { } refusal && refusal != Rulebook.ConsultationMoved
-            ? new Outcome(refusal, "") : outcome;
+            ? new CommandOutcome(refusal, "") : outcome;
     }
 
     private async Task<Changes> Decide(Actor by, FileServiceRequest asked, DateTimeOffset now)

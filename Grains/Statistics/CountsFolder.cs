@@ -14,19 +14,19 @@ internal static class CountsFolder
     /// Folds one page, and nothing after <paramref name="until"/>, into each of the trees, which have to be at
     /// <paramref name="position"/>.
     /// </summary>
-    public static async Task<Folded> Step(
+    public static async Task<FoldedChanges> Step(
         CountsStore store, IReadOnlyList<CountsTree> trees, long position, CancellationToken cancellation, long until = long.MaxValue)
     {
         var changes = await store.After(position, until, Page, cancellation);
         if (changes.Count == 0)
         {
-            return new Folded(position, changes, AtEnd: true, Recount: false);
+            return new FoldedChanges(position, changes, AtEnd: true, Recount: false);
         }
 
         var end = changes.Count < Page;
         if (changes.Any(static change => change.Kind == OrganisationChange.Recount))
         {
-            return new Folded(position, [], end, Recount: true);
+            return new FoldedChanges(position, [], end, Recount: true);
         }
 
         var touched = changes.Where(static change => change.Kind == OrganisationChange.Node).Select(static change => change.Subject)
@@ -43,7 +43,7 @@ internal static class CountsFolder
             }
         }
 
-        return new Folded(changes[^1].Seq, changes, end && touched.Count == 0, Recount: false);
+        return new FoldedChanges(changes[^1].Seq, changes, end && touched.Count == 0, Recount: false);
     }
 
     private static void Fold(CountsTree tree, OrganisationChange change)
@@ -101,4 +101,4 @@ internal static class CountsFolder
 /// <summary>What a step did.</summary>
 /// <param name="AtEnd">The trees equal the database as it was when the step read it.</param>
 /// <param name="Recount">Something was written in bulk: nothing was folded, the trees have to be made anew.</param>
-internal sealed record Folded(long Position, IReadOnlyList<OrganisationChange> Changes, bool AtEnd, bool Recount);
+internal sealed record FoldedChanges(long Position, IReadOnlyList<OrganisationChange> Changes, bool AtEnd, bool Recount);

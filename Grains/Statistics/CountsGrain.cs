@@ -1,7 +1,5 @@
 using Grains.Branches;
 using Grains.Gateways;
-using Grains.Organisation;
-using Grains.Rules;
 using Grains.Time;
 using Microsoft.Extensions.Logging;
 

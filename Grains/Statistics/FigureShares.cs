@@ -27,7 +27,7 @@ public sealed class FigureShares(HubDatabase database, IEnumerable<IFigures> fea
     private static readonly (Cycle Cycle, int Periods)[] Offered = [(Cycle.Month, 13), (Cycle.Quarter, 5), (Cycle.HalfYear, 8), (Cycle.Year, 3)];
 
     /// <summary>Who counts which figure.</summary>
-    internal Dictionary<Definition, IFigures> Counters { get; } = features.SelectMany(static feature => feature.Defines.Select(it => (it, feature))).ToDictionary();
+    internal Dictionary<Definition, IFigures> Counters { get; } = features.OrderBy(static feature => feature.Position).SelectMany(static feature => feature.Defines.Select(it => (it, feature))).ToDictionary();
 
     /// <summary>Null for a figure that no feature counts any more.</summary>
     public Definition? Find(string id) => Counters.Keys.FirstOrDefault(it => it.Id == id);

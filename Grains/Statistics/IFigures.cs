@@ -18,6 +18,9 @@ public sealed record NodeShare(string Node, string Path, long Numerator, long De
 /// <summary>A feature that counts figures of a period. Reports and assessments ask every feature that offers this; there is no list to keep.</summary>
 public interface IFigures
 {
+    /// <summary>Lists show the figures of lower positions first.</summary>
+    int Position { get; }
+
     IReadOnlyList<Definition> Defines { get; }
 
     /// <summary>False where a subtree's figure is not the sum of its districts'. Such a feature is always asked for a whole subtree.</summary>

@@ -42,6 +42,8 @@ public sealed class StatedFigures(CommandRunner commands, HubDatabase database, 
         (null, new("jobUnknown", "岗位：未填", "Job: unknown", "没有填写岗位类别的党员", "Party members who have stated no job family", MembersZh, MembersEn)),
     ];
 
+    public int Position => 10;
+
     public IReadOnlyList<Definition> Defines { get; } = [BecameKey, KeyAdmitted, .. Jobs.Select(static it => it.Definition)];
 
     public async Task<WorkStatement> Of(string member, CancellationToken cancellation = default) =>

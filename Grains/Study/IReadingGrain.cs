@@ -8,7 +8,7 @@ public interface IReadingGrain : IGrainWithStringKey
 {
     /// <summary>What a web node has put together for this member, at most once a minute.</summary>
     [Alias("add")]
-    Task Add(Stretch[] stretches);
+    Task Add(ReadingStretch[] stretches);
 
     /// <summary>Stores the totals now, because the member is about to look at them.</summary>
     [Alias("store-totals")]

@@ -32,7 +32,7 @@ public sealed class ReadingBeats
             // A clock that was set back gives nothing.
             if (now > page.Last)
             {
-                reader.Add(new Stretch(item, page.OpenedAt, page.Last, now, isHeard));
+                reader.Add(new ReadingStretch(item, page.OpenedAt, page.Last, now, isHeard));
                 reader.Pages[at] = page with { Last = now };
             }
 
@@ -59,11 +59,11 @@ public sealed class ReadingBeats
     }
 
     /// <summary>The stretches of all whose minute is over, or of everybody at the end.</summary>
-    public IReadOnlyList<(string Member, Stretch[] Stretches)> Take(DateTimeOffset now, bool all = false)
+    public IReadOnlyList<(string Member, ReadingStretch[] Stretches)> Take(DateTimeOffset now, bool all = false)
     {
         lock (_gate)
         {
-            var taken = new List<(string, Stretch[])>();
+            var taken = new List<(string, ReadingStretch[])>();
             foreach (var (member, reader) in _readers.Where(it => all || now - it.Value.Since >= ReportEvery || now < it.Value.Since))
             {
                 if (reader.Done.Count > 0)
@@ -90,10 +90,10 @@ public sealed class ReadingBeats
 
         public List<Page> Pages { get; } = [];
 
-        public List<Stretch> Done { get; set; } = [];
+        public List<ReadingStretch> Done { get; set; } = [];
 
         /// <summary>What follows on a stretch makes it longer.</summary>
-        public void Add(Stretch next)
+        public void Add(ReadingStretch next)
         {
             var before = Done.FindIndex(it => it == next with { From = it.From, To = next.From });
             if (before < 0)

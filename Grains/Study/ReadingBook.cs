@@ -6,7 +6,7 @@ namespace Grains.Study;
 /// <param name="OpenedAt">While two items are open, the time is the one's that was opened last.</param>
 /// <param name="IsHeard">Its sound or video was playing; else it was read.</param>
 [GenerateSerializer, Immutable, Alias("reading-stretch")]
-public readonly record struct Stretch(
+public readonly record struct ReadingStretch(
     [property: Id(0)] string Item, [property: Id(1)] DateTimeOffset OpenedAt, [property: Id(2)] DateTimeOffset From, [property: Id(3)] DateTimeOffset To,
     [property: Id(4)] bool IsHeard);
 
@@ -20,7 +20,7 @@ public readonly record struct ReadingTime(TimeSpan Read, TimeSpan Heard)
 /// One member's reading time: each second counts once, however many devices are open and in whatever order their web nodes
 /// report it. So what went into the items of a day always adds up to the time that passed.
 /// </summary>
-public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
+public sealed class ReadingBook(HubCalendar calendar, params ReadingStretch[] counted)
 {
     /// <summary>Nodes report once a minute: what is older than this is not taken from one item for another any more.</summary>
     public static readonly TimeSpan Open = TimeSpan.FromMinutes(5);
@@ -33,9 +33,9 @@ public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
 
     private readonly Dictionary<(DateOnly Day, string Item), ReadingTime> _times = [];
     // Those of late, one after the other: no two cover the same moment.
-    private List<Stretch> _latest = [.. counted];
+    private List<ReadingStretch> _latest = [.. counted];
 
-    public IReadOnlyList<Stretch> Latest => _latest;
+    public IReadOnlyList<ReadingStretch> Latest => _latest;
 
     public IReadOnlyDictionary<(DateOnly Day, string Item), ReadingTime> Times => _times;
 
@@ -43,9 +43,9 @@ public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
     public void Restore(DateOnly day, string item, ReadingTime time) => _times[(day, item)] = time;
 
     /// <summary>Counts what of it is new, and takes over what counted for an item that was opened earlier.</summary>
-    public void Add(Stretch added)
+    public void Add(ReadingStretch added)
     {
-        var latest = new List<Stretch>(_latest.Count + 2);
+        var latest = new List<ReadingStretch>(_latest.Count + 2);
         var rest = added.From;
         foreach (var held in _latest)
         {
@@ -79,13 +79,13 @@ public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
             }
         }
 
-        void Take(Stretch part)
+        void Take(ReadingStretch part)
         {
             Count(part, 1);
             latest.Add(part);
         }
 
-        void Keep(Stretch part)
+        void Keep(ReadingStretch part)
         {
             if (part.From < part.To)
             {
@@ -94,7 +94,7 @@ public sealed class ReadingBook(HubCalendar calendar, params Stretch[] counted)
         }
     }
 
-    private void Count(Stretch part, int sign)
+    private void Count(ReadingStretch part, int sign)
     {
         for (var (from, to) = (part.From, part.To); from < to;)
         {

@@ -55,7 +55,7 @@ internal sealed class ReadingGrain(
         }
     }
 
-    public async Task Add(Stretch[] stretches)
+    public async Task Add(ReadingStretch[] stretches)
     {
         foreach (var stretch in stretches)
         {

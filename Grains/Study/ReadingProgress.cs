@@ -9,7 +9,7 @@ namespace Grains.Study;
 /// <summary>What a member has read since their last pause.</summary>
 /// <param name="Totals">The totals that are not facts yet. They are absolute, so storing them twice changes nothing.</param>
 /// <param name="Latest">The last minutes, so that another web node's report of the same time is not counted again.</param>
-internal sealed record ReadingProgress(ReadingTotal[] Totals, Stretch[] Latest)
+internal sealed record ReadingProgress(ReadingTotal[] Totals, ReadingStretch[] Latest)
 {
     public ReadingProgress() : this([], [])
     {

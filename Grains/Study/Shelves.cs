@@ -12,7 +12,7 @@ namespace Grains.Study;
 internal sealed record Shelf(IReadOnlyList<Placed> Items);
 
 /// <summary>What there is today for all nodes: emergencies that may still stand on top, and what nodes have picked.</summary>
-internal sealed record Today(DateOnly Day, IReadOnlyList<Placed> Urgent, IReadOnlyDictionary<string, string> Picks);
+internal sealed record TodaysShelf(DateOnly Day, IReadOnlyList<Placed> Urgent, IReadOnlyDictionary<string, string> Picks);
 
 /// <summary>
 /// What many members read is read from the database once and held until it changes. One small question a second, for all
@@ -35,7 +35,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
     private readonly ConcurrentDictionary<string, Task<string[]>> _sectors = new(StringComparer.Ordinal);
     private readonly GatheredReads<Shelf> _reads = new(keys => Read(database, calendar, keys));
     private readonly GatheredReads<Opened> _opens = new(ids => Read(database, ids));
-    private Task<Today>? _today;
+    private Task<TodaysShelf>? _today;
     private Task? _look;
     private DateTimeOffset _lookedAt;
     private (long Tree, long Study) _seen = (-1, -1);
@@ -64,7 +64,7 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         return item;
     }
 
-    internal async Task<Today> Today()
+    internal async Task<TodaysShelf> Today()
     {
         await Fresh();
         var (day, held) = (calendar.DateOf(clock.GetUtcNow()), _today);
@@ -166,12 +166,12 @@ public sealed class Shelves(HubDatabase database, TreeQueries tree, HubCalendar 
         }
     }
 
-    private async Task<Today> Read(DateOnly day)
+    private async Task<TodaysShelf> Read(DateOnly day)
     {
         var since = clock.GetUtcNow() - UrgentFor;
         var urgent = await database.Query<Placed>($"{Select} where i.urgent_at > {since} and p.node = i.node and i.withdrawn_at is null order by i.urgent_at desc, i.id");
         var picks = await database.Query<(string Node, string Item)>($"select node, item from study_pick where day = {day}");
-        return new Today(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
+        return new TodaysShelf(day, urgent, picks.ToDictionary(static pick => pick.Node, static pick => pick.Item));
     }
 
     private static async Task<IReadOnlyDictionary<string, Shelf>> Read(HubDatabase database, HubCalendar calendar, IReadOnlyCollection<string> keys)

@@ -1,6 +1,5 @@
 using Grains.Clock;
 using Grains.Inbox;
-using Grains.Rules;
 using Storage;
 
 namespace Grains.Study;

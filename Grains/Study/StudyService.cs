@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Desks;
-using Grains.Gateways;
 using Grains.Media;
 using Grains.Organisation;
 using Grains.Organisation.Tree;

@@ -35,11 +35,11 @@ public sealed class StudyTogether(
         return database.Query<StudyGroup>($"select id, name from node where id in {nodes} and dissolved_at is null order by length(path), name, id", cancellation);
     }
 
-    public async Task<Outcome> Start(Actor by, string item, StartTogether asked)
+    public async Task<CommandOutcome> Start(Actor by, string item, StartTogether asked)
     {
         if (await readers.Enter(by, item) is null || OwnGroups(by).All(group => group.Node != asked.Node) || await organisation.Node(asked.Node!, default) is not { } node)
         {
-            return new Outcome(Rulebook.NotFound, "");
+            return new CommandOutcome(Rulebook.NotFound, "");
         }
 
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.

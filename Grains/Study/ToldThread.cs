@@ -1,4 +1,3 @@
-using Grains.Commands;
 using Grains.Gatherings;
 using Grains.Points;
 using Storage.Journal;

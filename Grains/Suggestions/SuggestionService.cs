@@ -7,7 +7,7 @@ namespace Grains.Suggestions;
 /// <summary>Makes, follows and merges suggestions. Everything else about them is a step of the engine.</summary>
 public sealed class SuggestionService(CommandRunner commands, CaseService cases, SuggestionQueries suggestions) : IFeature, INodeEnds
 {
-    public Task<Outcome> Make(Actor by, MakeSuggestion asked) => commands.RunFor(by.Member, asked.RequestId, $"suggest {asked.Chat} {asked.Seq}", async now =>
+    public Task<CommandOutcome> Make(Actor by, MakeSuggestion asked) => commands.RunFor(by.Member, asked.RequestId, $"suggest {asked.Chat} {asked.Seq}", async now =>
     {
         if (await suggestions.TextOf(by, asked) is not { } text)
         {

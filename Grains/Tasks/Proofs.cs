@@ -63,7 +63,7 @@ public sealed class Proofs(
         (GatheringType.Lesson, DutyIds.Lesson), (GatheringType.ThemeDay, DutyIds.ThemeDay), (GatheringType.OrganisationalLife, DutyIds.Life),
     ];
 
-    public IEnumerable<Definition> Ratios => figures.SelectMany(static it => it.Defines).Concat(CoverageMeasures.All).DistinctBy(static it => it.Id);
+    public IEnumerable<Definition> Ratios => figures.OrderBy(static feature => feature.Position).SelectMany(static it => it.Defines).Concat(CoverageMeasures.All).DistinctBy(static it => it.Id);
 
     /// <summary>Null where the plan names nothing that can be read.</summary>
     public Proof? Parse(ProofPlan? plan) => plan switch

@@ -17,7 +17,7 @@ public sealed class TaskService(
     private const int YearsMost = 5;
 
     /// <summary>Answers the id of the book.</summary>
-    public Task<Outcome> Open(Actor by, string node, OpenTaskBook asked) => commands.RunFor(by.Member, asked.RequestId, $"task-book {node}", async now =>
+    public Task<CommandOutcome> Open(Actor by, string node, OpenTaskBook asked) => commands.RunFor(by.Member, asked.RequestId, $"task-book {node}", async now =>
     {
         var id = Ids.New("tb-");
         var post = by.Offices.Where(it => it.Node == node && Rights.AskPersonnel(by with { Offices = [it] }, it.Path) is null).MinBy(static it => it.Role);
@@ -28,7 +28,7 @@ public sealed class TaskService(
     });
 
     /// <summary>Answers how many were new.</summary>
-    public Task<Outcome> Add(Actor by, string id, AddMeasures asked) => commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
+    public Task<CommandOutcome> Add(Actor by, string id, AddMeasures asked) => commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
     {
         var (forbidden, book) = await Issued(by, id);
         if ((forbidden ?? (asked.Measures is not { Length: > 0 } ? Rulebook.Invalid : asked.Measures.Length > MeasuresMost ? Rulebook.TaskBookSize : null)) is { } refusal)

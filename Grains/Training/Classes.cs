@@ -21,7 +21,7 @@ public sealed class Classes(
     private const int SecretDigits = 64;
 
     /// <summary>Stores a draft and returns its id.</summary>
-    public Task<Outcome> Create(Actor by, string node, SaveClass asked) => commands.RunFor(by.Member, asked.RequestId, $"create class {node}", async now =>
+    public Task<CommandOutcome> Create(Actor by, string node, SaveClass asked) => commands.RunFor(by.Member, asked.RequestId, $"create class {node}", async now =>
     {
         var id = Ids.New("tc-");
         return await organisation.Node(node, default) is not { } found || !TrainingRights.Organises(by, found.Path) ? Rulebook.NotFound

@@ -68,13 +68,13 @@ public sealed class TrainingBases(
         }
     }
 
-    public Task<Outcome> Create(Actor by, string node, SaveBase asked) => commands.RunFor(by.Member, asked.RequestId, $"create base {node}", async _ =>
+    public Task<CommandOutcome> Create(Actor by, string node, SaveBase asked) => commands.RunFor(by.Member, asked.RequestId, $"create base {node}", async _ =>
         await Organises(by, node) ? Write(Ids.New("tb-"), node, asked) : Rulebook.NotFound);
 
     public Task<Refusal?> Save(Actor by, string id, SaveBase asked) => commands.Run(by.Member, asked.RequestId, $"save {id}", async _ =>
         await Find(by, id) is { CanManage: true } row ? Write(id, row.Node, asked) : Rulebook.NotFound);
 
-    public Task<Outcome> AddVisit(Actor by, string id, AddVisit asked) => commands.RunFor(by.Member, asked.RequestId, $"add visit {id}", async now =>
+    public Task<CommandOutcome> AddVisit(Actor by, string id, AddVisit asked) => commands.RunFor(by.Member, asked.RequestId, $"add visit {id}", async now =>
     {
         var visit = Ids.New("tv-");
         return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound

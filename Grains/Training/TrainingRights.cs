@@ -11,7 +11,7 @@ internal static class TrainingRights
 
     /// <summary>Posts that organise training. Virtual branches and life groups hold no classes.</summary>
     public static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it =>
-        Roles.Contains(it.Role) && !VirtualBranches.Outside.IsOutside(it.Path));
+        Roles.Contains(it.Role) && !VirtualBranches.OutsideTree.IsOutside(it.Path));
 
     public static bool Organises(Actor by, string path) => Posts(by).Any(it => path.StartsWith(it.Path, StringComparison.Ordinal));
 

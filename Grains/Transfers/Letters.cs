@@ -96,7 +96,7 @@ public sealed class Letters(
     }
 
     /// <summary>Opens the case of a letter, or ends that of a receipt. Answers the case's id; a second time changes nothing.</summary>
-    public async Task<Commands.Outcome> Take(Actor by, TakeLetter asked)
+    public async Task<Commands.CommandOutcome> Take(Actor by, TakeLetter asked)
     {
         var (refusal, from, message) = await Verify(by, asked.Text);
         if (refusal is not null)

@@ -9,7 +9,6 @@ using Grains.Pockets;
 using Grains.Rules;
 using Grains.Statistics;
 using Grains.Text;
-using Grains.Time;
 using Storage;
 using Storage.Queries;
 

@@ -12,7 +12,7 @@ public static class TransferRights
     public static bool TakesMembers(NodeKind kind) => kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group;
 
     /// <summary>Whether the office is such a one; what members found themselves has no rosters of the tree.</summary>
-    public static bool Holds(Office office) => office.Role is Role.Secretary or Role.Deputy or Role.Organisation && !Outside.IsOutside(office.Path);
+    public static bool Holds(Office office) => office.Role is Role.Secretary or Role.Deputy or Role.Organisation && !OutsideTree.IsOutside(office.Path);
 
     /// <summary>Whether the actor holds such an office on the very node.</summary>
     public static bool Holds(Actor actor, string? node) =>

@@ -31,7 +31,7 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
     private const int MinutesLeast = 15;
 
     /// <summary>Answers the booking's id. A series is one booking.</summary>
-    public Task<Outcome> Book(Actor by, string id, BookVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
+    public Task<CommandOutcome> Book(Actor by, string id, BookVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"book {id}", async now =>
     {
         if (await venues.Visible(by, id) is not { } venue || (await venues.UnitsFor(by)).All(it => it.Id != asked.Unit))
         {

@@ -29,7 +29,7 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
     private const int IdLength = 13;
 
     /// <summary>Answers the venue's id.</summary>
-    public Task<Outcome> Add(Actor by, AddVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"add venue {asked.Node}", _ =>
+    public Task<CommandOutcome> Add(Actor by, AddVenue asked) => commands.RunFor(by.Member, asked.RequestId, $"add venue {asked.Node}", _ =>
     {
         var id = NewId();
         return Task.FromResult(!Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound

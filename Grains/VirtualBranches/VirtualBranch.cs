@@ -34,9 +34,9 @@ public sealed record VirtualBranchRow(
     VirtualState State, string? Reason, bool OpenJoining, bool MemberSummons, int Members, string? Secretary, string? Heir, DateTimeOffset SeenAt,
     DateTimeOffset? DueAt, long Version, string? ElectionId = null)
 {
-    public Election? Election { get; init; }
+    public VirtualElection? Election { get; init; }
 
-    public string Path => Outside.PathOf(Node);
+    public string Path => OutsideTree.PathOf(Node);
 
     public bool IsRunning => State is VirtualState.Active or VirtualState.Suspended;
 
@@ -51,7 +51,7 @@ public sealed record VirtualBranchRow(
 /// <param name="Cause"><c>silent</c> or <c>vacant</c>.</param>
 /// <param name="Candidates">In the order in which they stood; at a tie the earlier one wins.</param>
 /// <param name="Places">Which count of the tally is whose, including candidates who have left.</param>
-public sealed record Election(
+public sealed record VirtualElection(
     string Id, string Cause, DateTimeOffset OpenedAt, DateTimeOffset ClosesAt, int Ballots, string[] Candidates, IReadOnlyDictionary<string, int> Places)
 {
     internal SecretTally EmptyTally() => new(Id, VirtualBranchLimits.CandidatesMost);
@@ -60,7 +60,7 @@ public sealed record Election(
 /// <summary>How far a running election has got.</summary>
 /// <param name="Tally">Null if it was lost with its key (ADR 9), so that all vote again.</param>
 /// <param name="Waiting">Electors who have not voted: all of them, or at least two.</param>
-internal sealed record Turnout(SecretTally? Tally, string[] Waiting);
+internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 
 /// <summary>How a member stands to a virtual branch or life group.</summary>
 /// <param name="Memberships">Running ones of the same kind, anywhere.</param>
@@ -70,7 +70,7 @@ internal sealed record Turnout(SecretTally? Tally, string[] Waiting);
 public sealed record VirtualPlace(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);
 
 /// <summary>What stands outside the tree: virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>).</summary>
-public static class Outside
+public static class OutsideTree
 {
     private const int IdLength = 24;
 

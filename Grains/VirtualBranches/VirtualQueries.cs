@@ -83,20 +83,20 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
             $"select member, place, withdrawn from virtual_candidate where election = {id} order by at, member", cancellation);
         return row with
         {
-            Election = new Election(
+            Election = new VirtualElection(
                 id, election.Cause, election.OpenedAt, election.ClosesAt, election.Ballots, [.. stood.Where(static it => !it.Withdrawn).Select(static it => it.Member)],
                 stood.ToDictionary(static it => it.Member, static it => it.Place)),
         };
     }
 
-    internal Task<SecretTally?> Tally(string node, Election election) => SecretTally.Read(database, node, election.Id, election.EmptyTally());
+    internal Task<SecretTally?> Tally(string node, VirtualElection election) => SecretTally.Read(database, node, election.Id, election.EmptyTally());
 
-    internal async Task<Turnout> Turnout(string node, Election election)
+    internal async Task<VirtualTurnout> Turnout(string node, VirtualElection election)
     {
         var tally = await Tally(node, election);
         // Among two electors more than there are ballots, two have not voted.
         var electors = await database.Query<string>($"{Electors(node)} limit {(tally?.Ballots ?? 0) + 2}");
-        return new Turnout(tally, [.. electors.Where(member => tally?.HasVoted(member) != true)]);
+        return new VirtualTurnout(tally, [.. electors.Where(member => tally?.HasVoted(member) != true)]);
     }
 
     internal Task<string?> LastElection(string node) =>
@@ -113,7 +113,7 @@ public sealed class VirtualQueries(HubDatabase database) : IFeature
         select
             case when exists (select 1 from membership where member = {member} and node = {node} and until is null) then 1 else 0 end as member,
             case when exists (select 1 from join_request where node = {node} and member = {member}) then 1 else 0 end as requested,
-            (select count(*) from membership where member = {member} and kind = {Outside.MembershipOf(Outside.KindOf(node))} and until is null) as memberships,
+            (select count(*) from membership where member = {member} and kind = {OutsideTree.MembershipOf(OutsideTree.KindOf(node))} and until is null) as memberships,
             coalesce((select max(version) from signature where member = {member} and document = 'virtual-rules'), 0) as rules,
             coalesce((select max(version) from signature where member = {member} and document = 'virtual-pledge'), 0) as pledge,
             case when exists ({Electors(node)} and x.member = {member}) then 1 else 0 end as elector

@@ -46,7 +46,7 @@ internal sealed partial class VirtualRules
     }
 
     /// <summary>An elector's ballot. It is neither audited nor recorded as a command, because that would say who voted and when.</summary>
-    public Changes Vote(Actor by, string request, string candidate, Turnout turnout)
+    public Changes Vote(Actor by, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
         if ((turnout.Tally?.HasVoted(by.Member) == true ? Rulebook.VirtualVoted : !election.Candidates.Contains(candidate) ? Rulebook.VirtualCandidate : null) is { } refusal)
@@ -69,7 +69,7 @@ internal sealed partial class VirtualRules
     }
 
     /// <summary>Ends the running election if its time is over or everybody has voted.</summary>
-    public Changes Tick(Turnout turnout) => now >= row.Election!.ClosesAt || turnout.Waiting.Length == 0
+    public Changes Tick(VirtualTurnout turnout) => now >= row.Election!.ClosesAt || turnout.Waiting.Length == 0
         ? Settle(row.Election, turnout.Tally ?? row.Election.EmptyTally())
         : new Changes().Save(row, row with { DueAt = row.Election.ClosesAt });
 
@@ -88,7 +88,7 @@ internal sealed partial class VirtualRules
 
     private Changes OpenElection(Changes changes, VirtualBranchRow after, string cause)
     {
-        var election = new Election($"{row.Node}.{row.Version + 1}", cause, now, now + options.ElectionLength, 0, [], new Dictionary<string, int>());
+        var election = new VirtualElection($"{row.Node}.{row.Version + 1}", cause, now, now + options.ElectionLength, 0, [], new Dictionary<string, int>());
         return changes.Save(row, after with { Election = election, DueAt = election.ClosesAt }).Must($"""
             insert into virtual_election (id, node, cause, opened_at, closes_at, ballots)
             values ({election.Id}, {row.Node}, {cause}, {now}, {election.ClosesAt}, 0)
@@ -96,7 +96,7 @@ internal sealed partial class VirtualRules
     }
 
     // Plurality; at a tie who stood first. Where no vote counts, because nobody stood or voted or the one chosen has left, it begins anew.
-    private Changes Settle(Election election, SecretTally tally)
+    private Changes Settle(VirtualElection election, SecretTally tally)
     {
         var changes = Done(null, "settled", VirtualActions.Elected, election.Id, election.Candidates).Write(new SealedTally(row.Node, election.Id, null));
         if (election.Candidates.Where(c => VotesOf(c) > 0).OrderByDescending(VotesOf).FirstOrDefault() is not { } winner)

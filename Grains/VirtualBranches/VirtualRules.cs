@@ -1,4 +1,3 @@
-using Grains.Media;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Text;

@@ -91,9 +91,9 @@ public sealed class VirtualService(
         return changes.PassPost(row, roster[0].Member, row.FoundedAt).Sign(row, roster[0].Member, SignedText.Pledge, pledge, row.FoundedAt).Writes;
     }
 
-    internal async Task<Outcome> Submit(string id, Actor by, VirtualCommand command) =>
-        !Outside.IsId(id) ? new Outcome(Rulebook.VirtualId, "")
-            : command is CastVote vote ? (await Vote(id, by, vote) is { } refusal ? new Outcome(refusal, "") : new Outcome(null, "voted"))
+    internal async Task<CommandOutcome> Submit(string id, Actor by, VirtualCommand command) =>
+        !OutsideTree.IsId(id) ? new CommandOutcome(Rulebook.VirtualId, "")
+            : command is CastVote vote ? (await Vote(id, by, vote) is { } refusal ? new CommandOutcome(refusal, "") : new CommandOutcome(null, "voted"))
             : await commands.RunFor(by.Member, command.RequestId, SubjectOf(id, command), now => Decide(id, by, command, now));
 
     /// <summary>The secretary looked at the page.</summary>
@@ -173,7 +173,7 @@ public sealed class VirtualService(
 
     private async Task<Changes> Found(string id, Actor by, FoundVirtual found, DateTimeOffset now)
     {
-        var (kind, me, most) = (Outside.KindOf(id), by.Member, options.Value.Most);
+        var (kind, me, most) = (OutsideTree.KindOf(id), by.Member, options.Value.Most);
         var (name, topic, about) = VirtualRules.Cleaned(found.Name, found.Topic, found.About);
         var texts = await queries.Texts(now);
         bool Signs(string document, long version) => kind == NodeKind.LifeGroup || texts.Any(t => t.Document == document && t.Version == version);

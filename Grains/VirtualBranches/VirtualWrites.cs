@@ -27,8 +27,8 @@ internal static class VirtualWrites
     /// <summary>A membership begins, unless the member is in <paramref name="most"/> of the kind already. A request is settled by it.</summary>
     public static Changes Join(this Changes changes, string node, NodeKind kind, string member, DateTimeOffset at, int most) => changes
         .Must($"""
-            insert into membership (member, node, since, kind) select {member}, {node}, {at}, {Outside.MembershipOf(kind)}
-            where (select count(*) from membership where member = {member} and kind = {Outside.MembershipOf(kind)} and until is null) < {most}
+            insert into membership (member, node, since, kind) select {member}, {node}, {at}, {OutsideTree.MembershipOf(kind)}
+            where (select count(*) from membership where member = {member} and kind = {OutsideTree.MembershipOf(kind)} and until is null) < {most}
             """)
         .May($"delete from join_request where node = {node} and member = {member}");
 
@@ -51,7 +51,7 @@ internal static class VirtualWrites
         .Must($"insert into office (member, node, role, since) values ({to}, {row.Node}, {row.Post}, {at})");
 
     /// <summary>Restarts the count. The caller replaces the tally.</summary>
-    public static Changes Prolong(this Changes changes, Election election) => changes
+    public static Changes Prolong(this Changes changes, VirtualElection election) => changes
         .Must($"update virtual_election set opened_at = {election.OpenedAt}, closes_at = {election.ClosesAt}, ballots = 0 where id = {election.Id} and closed_at is null")
         .May($"delete from virtual_candidate where election = {election.Id} and withdrawn = 1");
 

@@ -63,7 +63,7 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     public async Task<ShortBranch[]> Short(Actor by)
     {
         var (year, least, branches) = (Today.Year, (await quotas.PolicyOf(Today.Year)).Minutes, new List<ShortBranch>());
-        string[] own = [.. by.Offices.Where(static it => it.Role == Role.Secretary && !VirtualBranches.Outside.IsOutside(it.Path)).Select(static it => it.Node)];
+        string[] own = [.. by.Offices.Where(static it => it.Role == Role.Secretary && !VirtualBranches.OutsideTree.IsOutside(it.Path)).Select(static it => it.Node)];
         foreach (var (node, name) in await database.Query<(string, string)>($"select id, name from node where id in {own} order by path"))
         {
             var people = Today.Month < ListedFromMonth ? null : await database.Query<(string Id, string Name, int Done, long Disputes)>($"""

@@ -34,9 +34,9 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         heldAt >= HubCalendar.Usual.FirstMoment(now, WithinDays).Ms() && heldAt <= now.Ms();
 
     /// <summary>Returns the meeting's id.</summary>
-    public Task<Outcome> Enter(Actor by, string node, EnterLate asked) => commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
+    public Task<CommandOutcome> Enter(Actor by, string node, EnterLate asked) => commands.RunFor(by.Member, asked.RequestId, $"{node}/late/{asked.HeldAt}", async now =>
     {
-        if (await summoning.Find(by, node) is not { } place || Outside.IsOutside(place.Path))
+        if (await summoning.Find(by, node) is not { } place || OutsideTree.IsOutside(place.Path))
         {
             return Rulebook.NotFound;
         }

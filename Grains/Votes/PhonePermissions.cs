@@ -46,7 +46,7 @@ public sealed class PhonePermissions(CommandRunner commands, HubDatabase databas
     /// <summary>Whether the officer speaks for the level above the node. The root speaks for itself.</summary>
     public static Refusal? AskAbove(Actor by, NodeRow? node)
     {
-        if (node is null || Outside.IsOutside(node.Path) || !(Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path)))
+        if (node is null || OutsideTree.IsOutside(node.Path) || !(Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path)))
         {
             return Rulebook.NotFound;
         }

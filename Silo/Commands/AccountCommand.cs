@@ -1,9 +1,8 @@
 using System.CommandLine;
 using Grains.Accounts;
 using Grains.Rules;
-using Storage.Journal;
 using Storage;
-using Storage.Queries;
+using Storage.Journal;
 using Web.SignIn;
 
 namespace Silo.Commands;

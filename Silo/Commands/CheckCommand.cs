@@ -8,7 +8,6 @@ using Microsoft.Extensions.Options;
 using Silo.Check;
 using Silo.Hosting;
 using Silo.Settings;
-using Storage;
 using Web.Media;
 
 namespace Silo.Commands;

@@ -7,7 +7,6 @@ using Grains.Organisation;
 using Grains.Plans;
 using Grains.Rules;
 using Grains.Time;
-using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Storage.Journal;
 

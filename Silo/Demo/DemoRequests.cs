@@ -33,7 +33,7 @@ internal sealed class DemoRequests(IServiceProvider services)
             "demo-call", DemoDirectory.AgencyId(1), PartAnswer.YesIf, "有噪声的工序放在 18 点以后。", "陈老师", TimeProvider.System.GetUtcNow().AddMinutes(-1).ToUnixTimeMilliseconds()));
     }
 
-    private Task<Outcome> FileAsync(Actor by, int service, string text, string request, double daysAgo) =>
+    private Task<CommandOutcome> FileAsync(Actor by, int service, string text, string request, double daysAgo) =>
         ActivatorUtilities.CreateInstance<ServiceRequests>(services, ActivatorUtilities.CreateInstance<CommandRunner>(services, DemoTime.Ago(daysAgo)))
             .File(by, new FileServiceRequest(request, DemoDirectory.ServiceId(service), null, text, Named: false, null, null, null));
 }

@@ -3,7 +3,6 @@ using Grains.Commands;
 using Grains.Organisation;
 using Grains.Rules;
 using Microsoft.Extensions.Logging.Abstractions;
-using Silo.Commands;
 using Storage;
 using Storage.Journal;
 using Web.SignIn;

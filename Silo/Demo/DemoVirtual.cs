@@ -1,7 +1,6 @@
 using Grains.Clubs;
 using Grains.Commands;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.VirtualBranches;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -36,7 +35,7 @@ internal static class DemoVirtual
         foreach (var (index, (prefix, name, topic, about, members, open)) in Founded.Index())
         {
             var id = prefix + Convert.ToBase64String(Guid.NewGuid().ToByteArray())[..22].Replace('+', '-').Replace('/', '_');
-            var kind = Outside.KindOf(id);
+            var kind = OutsideTree.KindOf(id);
             // The one that talks has the member who can sign in among its people.
             var talks = name == DemoChat.Group;
             var there = (talks ? plan.Members.Where(member => member.Node == home && (member.Number == apart[1] || !apart.Contains(member.Number)))

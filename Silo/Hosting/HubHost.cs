@@ -100,7 +100,7 @@ internal static class HubHost
             kestrel.Listen(settings.Listen, settings.Port, listen =>
             {
                 Encrypt(listen, certificate);
-                Handover.Offer(listen);
+                SocketHandover.Offer(listen);
             });
         });
         certificate?.AddWatch(builder.Services, $"{Environment.MachineName}:{settings.Port}");

@@ -2,7 +2,6 @@ using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
-using Orleans.Runtime;
 using Web.Api;
 using Web.Operate;
 

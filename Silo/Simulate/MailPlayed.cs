@@ -5,7 +5,6 @@ using Grains.Inbox;
 using MimeKit;
 using SmtpServer;
 using SmtpServer.Mail;
-using SmtpServer.Net;
 using SmtpServer.Protocol;
 using SmtpServer.Storage;
 

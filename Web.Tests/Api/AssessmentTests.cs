@@ -13,6 +13,7 @@ namespace Web.Tests.Api;
 
 /// <summary>The files that go in and out: a task book as a workbook, and a debrief as a document.</summary>
 [Collection(ScenesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class AssessmentTests(HubServer hub)
 {
     [Fact]

@@ -3,13 +3,13 @@ using Grains.Members;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
-using Storage.Journal;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
 
 /// <summary>Party birthdays: the day on which a member joined, for those who keep the files.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class BirthdayTests(HubServer hub)
 {
     [Fact]

@@ -14,6 +14,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Cases over HTTP: what is on record of them, and for whom.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class CaseTests(HubServer hub)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class ChoiceTests(HubServer hub)
 {
     [Theory]

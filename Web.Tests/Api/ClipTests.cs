@@ -11,6 +11,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Voice and video by reference: known by their bytes, bounded, and served in parts to those entitled.</summary>
+[Trait("Database", "Both")]
 public sealed class ClipTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Theory]

@@ -12,6 +12,7 @@ namespace Web.Tests.Api;
 
 /// <summary>New sign-in codes for forgotten passwords, from an officer and from the operator. Each test has a member of its own, because sessions end.</summary>
 [Collection(AccountsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class CodeTests(HubServer hub) : IAsyncLifetime
 {
     private Person _member = null!;

@@ -6,6 +6,7 @@ using Web.Api;
 namespace Web.Tests.Api;
 
 /// <summary>Two changes at the same moment are the hub's affair, not that of the person who pressed second.</summary>
+[Trait("Database", "Both")]
 public sealed class CollisionTests
 {
     private int _tries;

@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>How the API's answers go over the wire: short, and of no use to who looks on.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class CompressionTests(HubServer server)
 {
     [Theory]

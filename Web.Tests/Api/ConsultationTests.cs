@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Asking one's branch over HTTP, with the devices of both sides live.</summary>
 [Collection(LogsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class ConsultationTests(TalkativeHub hub)
 {
     [Fact]

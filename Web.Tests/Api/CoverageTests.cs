@@ -9,6 +9,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Coverage targets, demonstration units, what notices told, and names on the roster of a gathering, over HTTP.</summary>
+[Trait("Database", "Both")]
 public sealed class CoverageTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]

@@ -8,6 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 [Collection(AccountsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class DutyTests(HubServer hub)
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Links of contacts, applicants and banks, over HTTP.</summary>
 [Collection(LogsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class EnterpriseContactTests(TalkativeHub hub)
 {
     [Fact]

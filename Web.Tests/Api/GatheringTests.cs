@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Summoning, looking, logging, excusing.</summary>
 [Collection(GatheringsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class GatheringTests(HubServer hub)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>What the screen in the hall is told, and what it never is.</summary>
 [Collection(GatheringsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class HallTests(HubServer hub)
 {
     private const string Said = "只对在座的人说";

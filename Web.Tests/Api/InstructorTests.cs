@@ -5,6 +5,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Coverage over HTTP: what instructors see, and that looks are on record.</summary>
 [Collection(AccountsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class InstructorTests(HubServer hub)
 {
     [Fact]

@@ -11,6 +11,7 @@ namespace Web.Tests.Api;
 
 /// <summary>What was said and is judged: who learns of it, while the room is open and after.</summary>
 [Collection(GatheringsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class JudgedTests(HubServer hub)
 {
     [Fact]

@@ -11,6 +11,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Two installations side by side, each with its own database, whose operators have exchanged cards.</summary>
+[Trait("Database", "Both")]
 public sealed class LetterTests(LetterTests.Pair pair) : IClassFixture<LetterTests.Pair>
 {
     private HubServer Source => pair.Source;

@@ -6,6 +6,7 @@ namespace Web.Tests.Api;
 
 /// <summary>A text that is too long is refused by the rule of its field, which says how long it may be: never cut, never stored as nothing.</summary>
 [Collection(GatheringsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class LongTextTests(HubServer hub)
 {
     [Theory]

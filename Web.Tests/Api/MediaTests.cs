@@ -8,6 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Pictures in and out.</summary>
+[Trait("Database", "Both")]
 public sealed class MediaTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]

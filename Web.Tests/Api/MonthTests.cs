@@ -5,6 +5,7 @@ namespace Web.Tests.Api;
 
 /// <summary>A dispute about a figure, from the member's tap to the officer's answer.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class MonthTests(HubServer hub)
 {
     [Fact]

@@ -8,6 +8,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Roster, timeline, exports, minutes: what officers see and sign.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class OfficerPagesTests(HubServer hub)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>The tree and the registry over HTTP.</summary>
+[Trait("Database", "Both")]
 public sealed class OrganisationRoutesTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static int _requests;

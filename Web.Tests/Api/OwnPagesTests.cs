@@ -1,13 +1,13 @@
 using System.Net;
 using Grains.Gatherings;
 using Grains.Rules;
-using Web.Api;
 using Web.Tests.Support;
 
 namespace Web.Tests.Api;
 
 /// <summary>The first page, nodes, points, own attendance, rules, health.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class OwnPagesTests(HubServer hub)
 {
     [Fact]

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using Grains.Organisation;
-using Grains;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Tests.Commands;
@@ -12,6 +11,7 @@ namespace Web.Tests.Api;
 
 /// <summary>What a member's own devices share, and nobody else sees.</summary>
 [Collection(LogsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class OwnStateTests(TalkativeHub hub)
 {
     private const string Begun = "这句话还没有写完";

@@ -6,6 +6,7 @@ using Web.SignIn;
 namespace Web.Tests.Api;
 
 /// <summary>What a chosen password is told, by somebody who knows the member.</summary>
+[Trait("Database", "Both")]
 public sealed class PasswordPolicyTests
 {
     private static readonly Profile Member = new(

@@ -8,6 +8,7 @@ namespace Web.Tests.Api;
 
 /// <summary>The ledger's workbook and its record of looks, and that nothing is ranked.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed partial class RecordsTests(HubServer hub)
 {
     [Fact]

@@ -10,6 +10,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Rights, offices, votes by leave, privacy and declarations over HTTP and on the devices that are connected.</summary>
+[Trait("Database", "Both")]
 public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]
@@ -277,6 +278,7 @@ public sealed class RightsTests(HubServer hub) : IClassFixture<HubServer>
 }
 
 /// <summary>The throttle of declarations, in a hub of its own: its limit is low.</summary>
+[Trait("Database", "Both")]
 public sealed class DeclarationThrottleTests : IAsyncLifetime
 {
     private readonly HubServer _hub = new();

@@ -9,6 +9,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class SearchTests(HubServer hub)
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace Web.Tests.Api;
 
 /// <summary>The second step with an authenticator app and with recovery codes. Passkeys need a browser, and are tried there.</summary>
 [Collection(AccountsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class SecondFactorTests(HubServer hub) : IAsyncLifetime
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(30);

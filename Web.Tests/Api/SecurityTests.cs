@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Origin, headers, silence about what is not one's business.</summary>
 [Collection(LogsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class SecurityTests(TalkativeHub hub)
 {
     [Theory]

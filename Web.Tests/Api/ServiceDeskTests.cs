@@ -5,6 +5,7 @@ namespace Web.Tests.Api;
 
 /// <summary>办事 over HTTP, for those who have no account: the visitor with a code, and the agency with a link.</summary>
 [Collection(PagesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class ServiceDeskTests(HubServer hub)
 {
     private const string Code = "9KQ2M-0TX9Z-DA4RV-C0DE1";

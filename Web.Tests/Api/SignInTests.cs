@@ -7,6 +7,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Signing in, out, and changing the password. Each test has a member of its own, because locks and sessions linger.</summary>
 [Collection(AccountsServer.Name)]
+[Trait("Database", "Both")]
 public sealed class SignInTests(HubServer hub) : IAsyncLifetime
 {
     private Person _member = null!;

@@ -10,6 +10,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Figures with their denominators, names only where they may be seen, and censuses that reconcile.</summary>
+[Trait("Database", "Both")]
 public sealed class StatisticsTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]

@@ -7,6 +7,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Sign-in and requests are bounded (S12).</summary>
+[Trait("Database", "Both")]
 public sealed class ThrottleTests(ThrottleTests.ProxiedServer proxied) : IClassFixture<ThrottleTests.ProxiedServer>
 {
     [Fact]

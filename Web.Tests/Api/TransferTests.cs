@@ -8,6 +8,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Transfers and cards over HTTP, with the devices of all sides live.</summary>
+[Trait("Database", "Both")]
 public sealed class TransferTests(HubServer hub) : IClassFixture<HubServer>
 {
     [Fact]

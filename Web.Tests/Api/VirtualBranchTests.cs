@@ -6,6 +6,7 @@ namespace Web.Tests.Api;
 
 /// <summary>Virtual branches over HTTP: who sees what, and what the public register tells.</summary>
 [Collection(ScenesServer.Name)]
+[Trait("Database", "Both")]
 public sealed class VirtualBranchTests(HubServer hub)
 {
     [Fact]

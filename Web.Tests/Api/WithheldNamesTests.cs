@@ -10,6 +10,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Api;
 
 /// <summary>Every list of people withholds the names that their members withhold (features A10).</summary>
+[Trait("Database", "Both")]
 public sealed class WithheldNamesTests(HubServer hub) : IClassFixture<HubServer>
 {
     public static TheoryData<string, string> Lists => new()

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Web.Tests.Matrix;
 using Web.Tests.Support;
 
 namespace Web.Tests.Attacks;

@@ -4,7 +4,6 @@ using Dapper;
 using Grains.Accounts;
 using Grains.Gateways;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans;
 using Storage;
 using Storage.Postgres;
 using Storage.Sqlite;

@@ -122,7 +122,7 @@ public class TlsHub : DemoHub
 
     public override Task InitializeAsync()
     {
-        Certificates.Write(Certificate, Key, "hub", DateTimeOffset.UtcNow.AddDays(1));
+        TestCertificates.Write(Certificate, Key, "hub", DateTimeOffset.UtcNow.AddDays(1));
         return base.InitializeAsync();
     }
 

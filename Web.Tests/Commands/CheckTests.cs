@@ -85,7 +85,7 @@ public sealed class CheckTests : IDisposable
     public void A_certificate_has_to_be_for_the_hubs_address_and_have_30_days_left(string host, int days, string verdict)
     {
         var clock = new FakeClock();
-        Certificates.Write(_folder["hub.pem"], _folder["hub.key"], host, clock.GetUtcNow().AddDays(days));
+        TestCertificates.Write(_folder["hub.pem"], _folder["hub.key"], host, clock.GetUtcNow().AddDays(days));
         var settings = Usual(_folder.Path) with { Certificate = _folder["hub.pem"], Key = _folder["hub.key"], Url = new Uri("https://hub.example.cn") };
         Assert.Equal(verdict, $"{MachineCheck.Certificate(settings, clock).Verdict}");
     }

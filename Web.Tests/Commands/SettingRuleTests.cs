@@ -147,10 +147,10 @@ public sealed class SettingRuleTests : IDisposable
     public void A_renewed_certificate_is_taken_without_a_restart_but_only_together_with_its_key()
     {
         var (clock, logs, file, key) = (new FakeClock(), new LogCapture(), _folder["hub.pem"], _folder["hub.key"]);
-        Certificates.Write(file, key, "old", clock.GetUtcNow());
+        TestCertificates.Write(file, key, "old", clock.GetUtcNow());
         var certificate = new ServerCertificate(file, key, clock);
 
-        Certificates.Write(file, _folder["next.key"], "new", clock.GetUtcNow());
+        TestCertificates.Write(file, _folder["next.key"], "new", clock.GetUtcNow());
         Assert.Equal(("CN=old", "CN=old"), (Later(), Later()));
         Assert.Single(Regex.Matches(logs.Text, "do not belong together"));
         File.Move(_folder["next.key"], key, overwrite: true);

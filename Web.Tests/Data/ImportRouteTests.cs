@@ -7,8 +7,6 @@ using Grains.Tables;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Data;
-using Web.Exports;
-using Web.SignIn;
 using Web.Tests.Commands;
 using Web.Tests.Support;
 

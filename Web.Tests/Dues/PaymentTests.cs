@@ -51,6 +51,7 @@ public sealed class PayingHub : IAsyncLifetime
 }
 
 /// <summary>Payments through the three protocols, over real HTTP in both directions. Amounts are written as yuan_fen.</summary>
+[Trait("Database", "Both")]
 public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, IAsyncLifetime
 {
     private readonly DuesScene _scene = new(paying.Hub.Services, paying.Hub.Clock);

@@ -4,7 +4,6 @@ using Grains.Rules;
 using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Orleans;
 using Storage.Journal;
 
 namespace Web.Tests.Faults;

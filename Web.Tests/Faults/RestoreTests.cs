@@ -93,7 +93,7 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         await Get<Dispatcher>().Round(copy.GrainFactory);
         foreach (var channel in copy.Services.GetServices<IChannel>())
         {
-            Assert.Equal(RestoreHold.Why, (await channel.Send([Tenant.Member.Id], new Card("", "/", DateTimeOffset.MaxValue))).Why);
+            Assert.Equal(RestoreHold.Why, (await channel.Send([Tenant.Member.Id], new MessageCard("", "/", DateTimeOffset.MaxValue))).Why);
         }
 
         await Get<Sms>().Send("id", "13800000000", "code", new { });

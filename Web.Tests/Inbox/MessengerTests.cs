@@ -9,7 +9,7 @@ namespace Web.Tests.Inbox;
 /// <summary>Limits and traps of the messengers, with the numbers of their papers.</summary>
 public sealed class MessengerTests : IAsyncLifetime
 {
-    private static readonly Card Summons = new("你有一条提醒 · 19:32:07", "/room/g-1", DateTimeOffset.MaxValue);
+    private static readonly MessageCard Summons = new("你有一条提醒 · 19:32:07", "/room/g-1", DateTimeOffset.MaxValue);
     private readonly ShiftedClock _clock = new();
     private readonly Simulator _provider;
     private WebApplication _app = null!;

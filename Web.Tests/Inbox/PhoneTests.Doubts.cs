@@ -25,7 +25,7 @@ public sealed partial class PhoneTests
         await Database.Execute($"delete from inbox");
         await LinesAsync(People, gathering, "Feishu");
         // Whoever has a token already.
-        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.Feishu).Send(["a"], new Card("a", "/", hub.Clock.Now()));
+        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.Feishu).Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         _provider.Faults = new ProviderFaults(Loses: true);
         await RoundAsync();
         Assert.Equal(1 + People, _provider.Rung.Count);
@@ -124,7 +124,7 @@ public sealed partial class PhoneTests
     {
         await AlsoOnAsync(Way.DingTalk, Tenant.Member);
         // Whoever has a token already.
-        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.WeCom).Send(["a"], new Card("a", "/", hub.Clock.Now()));
+        await hub.Services.GetServices<IChannel>().Single(static it => it.Way == Way.WeCom).Send(["a"], new MessageCard("a", "/", hub.Clock.Now()));
         var before = _provider.Rung.Count;
         _provider.Faults = new ProviderFaults(Loses: true, Swallows: true, Only: Way.WeCom);
         await hub.OpenAsync();

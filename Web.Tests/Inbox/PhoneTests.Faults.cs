@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Silo.Simulate;
 using Web.Tests.Faults;
-using Web.Tests.Support;
 
 namespace Web.Tests.Inbox;
 

@@ -252,7 +252,7 @@ public sealed partial class PhoneTests
         }
 
         _provider.Faults = new ProviderFaults(Gone: ["gone"]);
-        var delivery = await push.Send([Tenant.Member.Id, Tenant.Spare.Id, Tenant.Officer.Id], new Card(new string('中', 5_000), "/room/g-1", hub.Clock.Now().AddHours(1)));
+        var delivery = await push.Send([Tenant.Member.Id, Tenant.Spare.Id, Tenant.Officer.Id], new MessageCard(new string('中', 5_000), "/room/g-1", hub.Clock.Now().AddHours(1)));
 
         Assert.Equal([Tenant.Officer.Id, Tenant.Spare.Id], delivery.Missed.Keys.Order(StringComparer.Ordinal));
         Assert.StartsWith("中中中", Assert.Single(_provider.Rung).Title, StringComparison.Ordinal);
@@ -283,7 +283,7 @@ public sealed partial class PhoneTests
         Assert.Null(await SendAsync(Tenant.Officer));
         await Database.Execute($"delete from push_browser");
 
-        async Task<Miss?> SendAsync(Person person) => (await push.Send([person.Id], new Card("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Of(person.Id);
+        async Task<Miss?> SendAsync(Person person) => (await push.Send([person.Id], new MessageCard("a", "/room/g-1", hub.Clock.Now().AddHours(1)))).Of(person.Id);
     }
 
     [Fact]

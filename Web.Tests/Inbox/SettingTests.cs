@@ -1,5 +1,4 @@
 using Grains;
-using Grains.Inbox;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -16,7 +16,7 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     {
         var clock = new FakeClock();
         var most = 3 * Environment.ProcessorCount;
-        var admission = new Admission(new LiveOptions { HandshakesPerCore = 3 }, clock);
+        var admission = new SocketAdmission(new LiveOptions { HandshakesPerCore = 3 }, clock);
 
         Assert.Equal(most, Members(admission, most * 3));
         clock.Advance(TimeSpan.FromMilliseconds(500));
@@ -30,11 +30,11 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     {
         var clock = new FakeClock();
         var most = 300 * Environment.ProcessorCount;
-        var admission = new Admission(new LiveOptions { HandshakesPerCore = 300 }, clock);
+        var admission = new SocketAdmission(new LiveOptions { HandshakesPerCore = 300 }, clock);
 
         for (var address = 0; address < 10; address++)
         {
-            Assert.Equal(Admission.StrangersMost, Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}")));
+            Assert.Equal(SocketAdmission.StrangersMost, Enumerable.Range(0, 1_000).Count(_ => admission.TryKnock($"{address}")));
         }
 
         Assert.Equal(most, Members(admission, most * 2));
@@ -71,7 +71,7 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     [Fact]
     public void Connections_of_an_address_are_bounded_and_given_back()
     {
-        var admission = new Admission(new LiveOptions { ConnectionsPerAddress = 2 }, new FakeClock());
+        var admission = new SocketAdmission(new LiveOptions { ConnectionsPerAddress = 2 }, new FakeClock());
 
         Assert.True(admission.TryEnter("a") && admission.TryEnter("a"));
         Assert.False(admission.TryEnter("a"));
@@ -107,7 +107,7 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
 
     [Fact]
     public void Those_turned_away_do_not_return_together() =>
-        Assert.True(Enumerable.Range(0, 200).Select(static _ => Admission.RetryAfter()).Distinct().Count() > 5);
+        Assert.True(Enumerable.Range(0, 200).Select(static _ => SocketAdmission.RetryAfter()).Distinct().Count() > 5);
 
     [Fact, Trait("Category", "Slow")]
     public async Task S12_a_socket_that_asks_for_nothing_is_closed_within_15_seconds()
@@ -120,5 +120,5 @@ public sealed class AdmissionTests(HubServer server) : IClassFixture<HubServer>
     }
 
     // How many of so many are taken on.
-    private static int Members(Admission admission, int come) => Enumerable.Range(0, come).Count(_ => admission.TryKnock("a") && admission.TryTake("a"));
+    private static int Members(SocketAdmission admission, int come) => Enumerable.Range(0, come).Count(_ => admission.TryKnock("a") && admission.TryTake("a"));
 }

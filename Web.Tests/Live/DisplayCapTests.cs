@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Web.Live;
-using Web.Live.Connections;
 using Web.Live.Node;
 using Web.Live.Rooms;
 

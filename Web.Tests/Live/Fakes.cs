@@ -12,7 +12,6 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Votes;
 using Microsoft.Extensions.Logging.Abstractions;
-using Orleans;
 using Web.Live;
 using Web.Live.Connections;
 using Web.Live.Node;

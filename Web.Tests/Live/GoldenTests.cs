@@ -10,10 +10,8 @@ using Grains.Points;
 using Grains.Rules;
 using Grains.Study;
 using Web.Api;
-using Web.Gatherings;
 using Web.Halls;
 using Web.Live;
-using Web.Live.Connections;
 using Web.Live.Rooms;
 using Web.Live.Wire;
 

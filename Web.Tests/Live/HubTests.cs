@@ -5,6 +5,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Live;
 
 /// <summary>The hub as clients meet it: real sockets, real clients, the whole process behind them.</summary>
+[Trait("Database", "Both")]
 public sealed class HubTests(HubServer server) : IClassFixture<HubServer>
 {
     [Fact]

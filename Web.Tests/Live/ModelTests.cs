@@ -1,7 +1,5 @@
-using System.Text.Json;
 using Grains.Gatherings;
 using Grains.Rules;
-using Web.Live.Connections;
 using Web.Live.Node;
 using Web.Live.Rooms;
 using Web.Live.Wire;

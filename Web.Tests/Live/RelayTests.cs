@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Grains.Rules;
 using Microsoft.Extensions.Logging.Abstractions;
 using Web.Live.Connections;
 using Web.Live.Node;

@@ -28,7 +28,7 @@ public sealed record TalkScene(Dictionary<string, string> Ids)
         });
         return new TalkScene(ids);
 
-        async Task MakeAsync<T>(string noun, Person by, Func<T, Grains.Rules.Actor, Task<Grains.Commands.Outcome>> make)
+        async Task MakeAsync<T>(string noun, Person by, Func<T, Grains.Rules.Actor, Task<Grains.Commands.CommandOutcome>> make)
             where T : notnull
         {
             if (speaks($"/{noun}/{{id}}"))

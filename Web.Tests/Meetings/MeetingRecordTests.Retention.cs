@@ -4,7 +4,6 @@ using Grains.Media;
 using Grains.Retention;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
-using Web.Tests.Support;
 
 namespace Web.Tests.Meetings;
 

@@ -11,6 +11,7 @@ using Web.Tests.Support;
 namespace Web.Tests.Meetings;
 
 /// <summary>What comes before and after a meeting, and its hall. The parts share one hub, whose clock only moves forward.</summary>
+[Trait("Database", "Both")]
 public sealed partial class MeetingRecordTests(HubServer hub) : IClassFixture<HubServer>
 {
     private static readonly Person Secretary = Tenant.Officer, Member = Tenant.Member, Other = Tenant.NonRegistered, Above = Tenant.OfficerAbove;

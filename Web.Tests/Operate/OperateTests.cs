@@ -72,7 +72,7 @@ public sealed class OperateTests(HubServer server)
     {
         var gathering = await server.OpenAsync();
         await using var client = await RoomClient.EnterAsync(server, Tenant.Member, gathering);
-        await server.Services.GetRequiredService<NodeFigures>().Report();
+        await server.Services.GetRequiredService<WebNodeFigures>().Report();
         using var operators = await server.SignInAsync(Tenant.OfficerAbove);
 
         var view = (await operators.GetAsync("/api/operate")).Json;
@@ -92,7 +92,7 @@ public sealed class OperateTests(HubServer server)
     [Fact]
     public async Task A_figure_that_was_never_recorded_before_does_not_end_the_reports()
     {
-        var figures = server.Services.GetRequiredService<NodeFigures>();
+        var figures = server.Services.GetRequiredService<WebNodeFigures>();
         await figures.Report();
         var gathering = await server.OpenAsync();
         await using var client = await RoomClient.EnterAsync(server, Tenant.Member, gathering);

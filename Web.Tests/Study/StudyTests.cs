@@ -73,7 +73,7 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
         var words = Guid.NewGuid().ToString("N");
         var (item, now) = (await PublishAsync(words), hub.Clock.Now());
         (await member.PostAsync($"/api/study/items/{item}/read", """{"version":1,"place":0}""")).Expect(HttpStatusCode.NoContent);
-        await hub.GrainFactory.GetGrain<IReadingGrain>(Tenant.Member.Id).Add([new Stretch(item, now, now, now.AddMinutes(2), IsHeard: false)]);
+        await hub.GrainFactory.GetGrain<IReadingGrain>(Tenant.Member.Id).Add([new ReadingStretch(item, now, now, now.AddMinutes(2), IsHeard: false)]);
         string[] own = ["/api/me/reading", "/api/me/month/items", "/api/me/data.zip"];
         string[] routes = withdrawn ? [.. own, "/api/study", $"/api/study/items/{item}"] : own;
         Assert.All(await Task.WhenAll(routes.Select(member.GetAsync)), it => Assert.Contains(words, TextOf(it), StringComparison.Ordinal));

@@ -33,7 +33,7 @@ public sealed class WebNode : IAsyncDisposable
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen =>
-            Handover.Offer(certificate is null ? listen : listen.UseHttps(new TlsHandshakeCallbackOptions
+            SocketHandover.Offer(certificate is null ? listen : listen.UseHttps(new TlsHandshakeCallbackOptions
             {
                 OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificate = certificate }),
             }))));

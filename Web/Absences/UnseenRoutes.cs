@@ -16,6 +16,7 @@ using Web.SignIn;
 namespace Web.Absences;
 
 /// <summary>Members who were not seen: the branch's list, and the member's own page.</summary>
+[Tags("Absences")]
 public sealed class UnseenRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

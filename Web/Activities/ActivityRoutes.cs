@@ -1,6 +1,7 @@
 using Grains.Activities;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Activities;
 
 /// <summary>Activities: proposing them, finding a host, places, and the live part.</summary>
+[Tags("Activities")]
 public sealed class ActivityRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -38,7 +40,7 @@ public sealed class ActivityRoutes : IRoutes
         one.MapPost("/award", async (string id, AwardBid asked, Acting by, Bidding bidding) => Answers.Done(await bidding.Award(by, id, asked)));
     }
 
-    internal static Answer<ActivityIdView> Made(Outcome outcome) => outcome.Refusal ?? Answers.Created(new ActivityIdView(outcome.Result));
+    internal static Answer<ActivityIdView> Made(CommandOutcome outcome) => outcome.Refusal ?? Answers.Created(new ActivityIdView(outcome.Result));
 
     internal static async Task<Answer<SignUpList>> Noted(SignUpList? list, Actor by, string action, string id, Looks looks) =>
         list is null ? Rulebook.NotFound : await looks.NoteAsync(by.Member, action, list.Node, id) ?? Answers.Ok(list);

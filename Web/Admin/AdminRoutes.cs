@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Admin;
 
 /// <summary>系统管理: how operators sign in, the overview, and members' accounts.</summary>
+[Tags("Admin")]
 public sealed class AdminRoutes : IRoutes
 {
     /// <summary>A web node reports every second.</summary>

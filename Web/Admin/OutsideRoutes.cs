@@ -1,6 +1,7 @@
 using Grains.Inbox;
 using Grains.Operators;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Inbox;
@@ -8,6 +9,7 @@ using Web.Inbox;
 namespace Web.Admin;
 
 /// <summary>What leaves the hub, for operators: how its channels do, and the programs that are told what happens.</summary>
+[Tags("Admin")]
 public sealed class OutsideRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

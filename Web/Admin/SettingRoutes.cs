@@ -1,12 +1,14 @@
 using Grains.Operators;
 using Grains.Settings;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 
 namespace Web.Admin;
 
 /// <summary>设置: every setting with its source, and the console's own values.</summary>
+[Tags("Admin")]
 public sealed class SettingRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -1,6 +1,7 @@
 using Grains.Audit;
 using Grains.Operators;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage;
 using Storage.Audit;
@@ -9,6 +10,7 @@ using Web.Api;
 namespace Web.Admin;
 
 /// <summary>审计, for the operator with that duty.</summary>
+[Tags("Admin")]
 public sealed class TrailRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Agencies;
 
 /// <summary>The directory of the service desk: everybody reads it, and the committee keeps it.</summary>
+[Tags("Agencies")]
 public sealed class AgencyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -113,7 +113,7 @@ internal static partial class ApiDocument
         var (route, metadata) = (context.Description, context.Description.ActionDescriptor.EndpointMetadata);
         var (method, path) = (route.HttpMethod!, route.RelativePath!);
         operation.OperationId = method.ToLowerInvariant() + string.Concat(Words().Matches(path["api/".Length..]).Select(static word => char.ToUpperInvariant(word.Value[0]) + word.Value[1..]));
-        operation.Tags = new HashSet<OpenApiTagReference> { new(metadata.OfType<MethodInfo>().First().DeclaringType!.Namespace!["Web.".Length..], context.Document) };
+        operation.Tags = new HashSet<OpenApiTagReference> { new(metadata.OfType<ITagsMetadata>().Single().Tags.Single(), context.Document) };
 
         // What a parameter reads from the path by itself is not described.
         operation.Parameters ??= [];

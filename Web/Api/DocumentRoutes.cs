@@ -9,6 +9,7 @@ using Web.Admin;
 namespace Web.Api;
 
 /// <summary>The API's document, and a page on which a member or an operator reads it and tries the API.</summary>
+[Tags("Api")]
 public sealed class DocumentRoutes : IRoutes
 {
     private const string Page =

@@ -1,5 +1,4 @@
 using Grains.Rules;
-using Microsoft.AspNetCore.Http;
 
 namespace Web.Api;
 

@@ -1,5 +1,6 @@
 using Grains.Appeals;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Cases;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Appeals;
 
 /// <summary>Filing an appeal, and what it has beyond other cases.</summary>
+[Tags("Appeals")]
 public sealed class AppealRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

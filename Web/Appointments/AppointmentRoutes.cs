@@ -1,6 +1,7 @@
 using Grains.Activities;
 using Grains.Appointments;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Activities;
 using Web.Api;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Appointments;
 
 /// <summary>预约, for the person who books.</summary>
+[Tags("Appointments")]
 public sealed class AppointmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -2,6 +2,7 @@ using Grains.Assessments;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Assessments;
 
 /// <summary>Scores for an organisation's officers and the level above, and stars for everybody. No route takes an order.</summary>
+[Tags("Assessments")]
 public sealed class AssessmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

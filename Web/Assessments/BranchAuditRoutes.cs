@@ -1,6 +1,7 @@
 using Grains.Assessments;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Assessments;
 
 /// <summary>Audits of organisations and their findings.</summary>
+[Tags("Assessments")]
 public sealed class BranchAuditRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -34,5 +36,5 @@ public sealed class BranchAuditRoutes : IRoutes
 /// <summary>The id of an audit or a task book that was begun.</summary>
 public sealed record Begun(string Id)
 {
-    public static Answer<Begun> Of(Grains.Commands.Outcome outcome) => Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));
+    public static Answer<Begun> Of(Grains.Commands.CommandOutcome outcome) => Answers.Either((outcome.Refusal, (Begun?)new Begun(outcome.Result)));
 }

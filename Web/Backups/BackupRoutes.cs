@@ -2,6 +2,7 @@ using System.Reflection;
 using Grains.Backups;
 using Grains.Operators;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage;
 using Web.Admin;
@@ -10,6 +11,7 @@ using Web.Api;
 namespace Web.Backups;
 
 /// <summary>备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.</summary>
+[Tags("Backups")]
 public sealed class BackupRoutes : IRoutes
 {
     private const int Listed = 10;

@@ -2,6 +2,7 @@ using Grains.Bulletins;
 using Grains.Organisation;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -11,6 +12,7 @@ using Web.SignIn;
 namespace Web.Bulletins;
 
 /// <summary>党务公开: written by officers, read by the members of the organisation.</summary>
+[Tags("Bulletins")]
 public sealed class BulletinRoutes : IRoutes
 {
     /// <summary>A bulletin may be of any length. This is some 300,000 characters.</summary>

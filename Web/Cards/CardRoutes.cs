@@ -3,6 +3,7 @@ using Grains.Rules;
 using Grains.Time;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -10,6 +11,7 @@ using Web.SignIn;
 namespace Web.Cards;
 
 /// <summary>Activity cards: the member asks, the home branch gives, the host's records endorse.</summary>
+[Tags("Cards")]
 public sealed class CardRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Cases;
 
 /// <summary>Cases of every kind, once they are filed. Each kind has a route of its own for filing.</summary>
+[Tags("Cases")]
 public sealed class CaseRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -34,7 +35,7 @@ public sealed class CaseRoutes : IRoutes
     }
 
     /// <summary>What a route that files a case answers.</summary>
-    public static Answer<FiledCase> Filed(Outcome outcome) => outcome.Refusal ?? Answers.Ok(new FiledCase(outcome.Result));
+    public static Answer<FiledCase> Filed(CommandOutcome outcome) => outcome.Refusal ?? Answers.Ok(new FiledCase(outcome.Result));
 
     /// <summary>The desk's list has no names. They come with the case, so an officer's look at one is on record.</summary>
     private static async Task<Answer<CaseView>> Read(string id, Acting by, CaseService cases, Looks looks, CancellationToken cancellation) =>

@@ -14,6 +14,7 @@ using Web.SignIn;
 namespace Web.Censuses;
 
 /// <summary>Censuses: opened, filled in and decided on by officers, answered by each member for themselves.</summary>
+[Tags("Censuses")]
 public sealed class CensusRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -5,6 +5,7 @@ using Grains.Members;
 using Grains.Organisation;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Gatherings;
@@ -13,6 +14,7 @@ using Web.SignIn;
 namespace Web.Chats;
 
 /// <summary>The chats of a member; what is said in one goes over the live hub. For who does not take part there is none.</summary>
+[Tags("Chats")]
 public sealed class ChatRoutes : IRoutes
 {
     private const int Page = 200;

@@ -11,6 +11,7 @@ using Web.SignIn;
 namespace Web.Clubs;
 
 /// <summary>Clubs that branches have taken on. <c>{id}</c> of the reading is a branch or a club, of the commands a branch.</summary>
+[Tags("Clubs")]
 public sealed class ClubRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -17,6 +17,7 @@ using Web.SignIn;
 namespace Web.Consultations;
 
 /// <summary>Asking one's branch, and answering. What is read comes from the database, what is said goes through the grain.</summary>
+[Tags("Consultations")]
 public sealed class ConsultationRoutes : IRoutes
 {
     private const int LogMost = 500;

@@ -20,6 +20,7 @@ public sealed class ContactOptions
 }
 
 /// <summary>What the public pages say about whom to contact.</summary>
+[Tags("Contact")]
 public sealed class ContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

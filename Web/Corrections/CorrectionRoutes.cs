@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Corrections;
 
 /// <summary>Members ask for their data to be put right; the desk that decides.</summary>
+[Tags("Corrections")]
 public sealed class CorrectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -54,7 +55,7 @@ public sealed class CorrectionRoutes : IRoutes
         return new CorrectionsView(lines);
     }
 
-    private static Answer<CorrectionDoneView> Done(Outcome outcome) => outcome.Refusal is { } refusal ? refusal : new CorrectionDoneView(outcome.Result);
+    private static Answer<CorrectionDoneView> Done(CommandOutcome outcome) => outcome.Refusal is { } refusal ? refusal : new CorrectionDoneView(outcome.Result);
 }
 
 public sealed record CorrectionDoneView(string Id);

@@ -12,6 +12,7 @@ using Web.Statistics;
 namespace Web.Coverage;
 
 /// <summary>Targets of coverage and demonstration units: read by who reads the node's figures, decided by its office or the one above.</summary>
+[Tags("Coverage")]
 public sealed class CoverageRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -6,8 +6,6 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Tables;
 using Grains.Time;
-using Storage;
-using Web.Api.Views;
 using Web.Import;
 
 namespace Web.Data;

@@ -9,6 +9,7 @@ using Web.SignIn;
 namespace Web.Data;
 
 /// <summary>What the hub holds about the member, as a file.</summary>
+[Tags("Data")]
 public sealed class MyDataRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Data;
 
 /// <summary>Tree and rolls out of the hub, and the template by which they come in.</summary>
+[Tags("Data")]
 public sealed class RollRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

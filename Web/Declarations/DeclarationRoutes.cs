@@ -17,6 +17,7 @@ namespace Web.Declarations;
 /// People who say that they have no organisation. Without a session nothing is looked up: the answer is the same
 /// whether the hub knows a person of this name or not.
 /// </summary>
+[Tags("Declarations")]
 public sealed class DeclarationRoutes : IRoutes
 {
     private const int CountiesMost = 500;

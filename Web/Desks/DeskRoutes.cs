@@ -1,5 +1,6 @@
 using Grains.Desks;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -7,6 +8,7 @@ using Web.SignIn;
 namespace Web.Desks;
 
 /// <summary>What waits for an officer, whatever the feature; whoever may decide nothing finds nothing.</summary>
+[Tags("Desks")]
 public sealed class DeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

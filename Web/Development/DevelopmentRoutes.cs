@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.Development;
 
 /// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>
+[Tags("Development")]
 public sealed class DevelopmentRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -16,6 +16,7 @@ using Web.Study.Import;
 namespace Web.Disclosures;
 
 /// <summary>The reporter's routes. Each is a POST, so that no address holds a word or a code.</summary>
+[Tags("Disclosures")]
 public sealed class BoxRoutes : IRoutes
 {
     /// <summary>Units are searched while people type.</summary>

@@ -14,6 +14,7 @@ using Web.SignIn;
 namespace Web.Disclosures;
 
 /// <summary>举报办理, and the statistic and policy. For anybody but a 纪检委员, the desk's routes are not there.</summary>
+[Tags("Disclosures")]
 public sealed class SealedRoutes : IRoutes
 {
     public const string TokenHeader = "X-Unlock";
@@ -55,7 +56,7 @@ public sealed class SealedRoutes : IRoutes
         api.MapAdmin().MapGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
     }
 
-    private static Reading By(HttpContext context) => context.Features.GetRequiredFeature<Reading>();
+    private static OpenReaderKey By(HttpContext context) => context.Features.GetRequiredFeature<OpenReaderKey>();
 
     private static async ValueTask<object?> InspectorsOnly(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {

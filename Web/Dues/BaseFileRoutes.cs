@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Dues;
 
 /// <summary>The template for bases and their import. The file is a payroll, so it is held in memory and never written to disk.</summary>
+[Tags("Dues")]
 public sealed class BaseFileRoutes : IRoutes
 {
     private const long FileMost = 16L << 20;

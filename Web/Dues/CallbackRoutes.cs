@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using Grains.Commands;
 using Grains.Dues;
 using Grains.Payments;
 using Grains.Rules;
@@ -12,6 +11,7 @@ using Web.Security;
 namespace Web.Dues;
 
 /// <summary>Providers report payments here. They have no session: their signature says who they are.</summary>
+[Tags("Dues")]
 public sealed class CallbackRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/payments/{id}", Take).AllowAnonymous().DisableRateLimiting().Produces(StatusCodes.Status204NoContent);

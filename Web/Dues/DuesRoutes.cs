@@ -9,6 +9,7 @@ using Web.SignIn;
 namespace Web.Dues;
 
 /// <summary>A member's own dues, a relative's link, and the officers' desk.</summary>
+[Tags("Dues")]
 public sealed class DuesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -14,6 +14,7 @@ using Web.Statistics;
 namespace Web.Duties;
 
 /// <summary>A branch's duties. No route marks one as done.</summary>
+[Tags("Duties")]
 public sealed class DutyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -22,7 +23,7 @@ public sealed class DutyRoutes : IRoutes
             Answers.Ok(new DutyPolicyView((await policies.Versions(cancellation)).All, Rights.AskPolicy(by) is null)));
         api.MapPost("/duty-policy", async (SetDutyPolicy asked, Acting by, DutyPolicies policies) => Answers.Done(await policies.Set(by, asked)));
         api.MapGet("/nodes/{id}/this-month", async Task<Answer<BranchThisMonth>> (string id, Acting by, NodeDoor door, ThisMonth month, CancellationToken cancellation) =>
-            await door.OpenAsync(id, by.Actor, cancellation) is { } place && !Outside.IsOutside(place.Node.Path) ? await month.Of(place.Node) : Rulebook.NotFound);
+            await door.OpenAsync(id, by.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path) ? await month.Of(place.Node) : Rulebook.NotFound);
         api.MapGet("/nodes/{id}/duties", Year);
         api.MapGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
             on.Read<DutyProposal>(async node => await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal ? proposal : Rulebook.DutyNoGathering));
@@ -76,7 +77,7 @@ public sealed record YearCall(string Id, Acting By, NodeDoor Door)
     }
 
     private async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
-        await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || Outside.IsOutside(node.Path) ? (Rulebook.NotFound, null)
+        await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path) ? (Rulebook.NotFound, null)
         : (Rights.IsOfficerOf(By, node.Path) ? null : Rulebook.OfficerOnly, node);
 }
 

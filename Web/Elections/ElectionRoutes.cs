@@ -3,6 +3,7 @@ using Grains.Elections;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -10,6 +11,7 @@ using Web.SignIn;
 namespace Web.Elections;
 
 /// <summary>Elections of committees and secretaries. Their ballots are votes of a meeting and have its routes.</summary>
+[Tags("Elections")]
 public sealed class ElectionRoutes : IRoutes
 {
     private static readonly MatterKind[] FromBelow = [MatterKind.Candidates, MatterKind.Elected, MatterKind.Admission, MatterKind.Exclusion];
@@ -42,7 +44,7 @@ public sealed class ElectionRoutes : IRoutes
     private static async Task<Answer<Matter[]>> Waiting(Acting by, IEnumerable<IDesk> desks, TimeProvider clock, CancellationToken cancellation)
     {
         var waiting = await Task.WhenAll(desks.Select(desk => desk.Waits(by, clock.Now(), cancellation)));
-        return waiting.SelectMany(static it => it).Where(static it => FromBelow.Contains(it.Kind)).OrderBy(static it => it.Since).ToArray();
+        return waiting.SelectMany(static it => it).Where(static it => FromBelow.Contains(it.Kind)).OrderBy(static it => it.Since).ThenBy(static it => it.Kind).ToArray();
     }
 }
 
@@ -51,5 +53,5 @@ public sealed record SortNames(string[]? Names);
 /// <summary>The id of the election or evaluation that was started.</summary>
 public sealed record StartedView(string Id)
 {
-    internal static Answer<StartedView> Of(Outcome outcome) => outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));
+    internal static Answer<StartedView> Of(CommandOutcome outcome) => outcome.Refusal ?? Answers.Created(new StartedView(outcome.Result));
 }

@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.EnterpriseContacts;
 
 /// <summary>Attestations: for the secretary, for the contact, and for the bank that scans one.</summary>
+[Tags("EnterpriseContacts")]
 public sealed class AttestationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

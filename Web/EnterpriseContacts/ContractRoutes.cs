@@ -1,6 +1,7 @@
 using Grains.ContractChanges;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.EnterpriseContacts;
 
 /// <summary>Filings of changes to a secretary's contract.</summary>
+[Tags("EnterpriseContacts")]
 public sealed class ContractRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -6,6 +6,7 @@ using Grains.Rules;
 using Grains.Selections;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -13,6 +14,7 @@ using Web.SignIn;
 namespace Web.EnterpriseContacts;
 
 /// <summary>An enterprise's contact: officers give and revoke the link, and its holder reads one page by it.</summary>
+[Tags("EnterpriseContacts")]
 public sealed class EnterpriseContactRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -3,6 +3,7 @@ using Grains.Instructors;
 using Grains.Organisation.Tree;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Web.Api;
@@ -12,6 +13,7 @@ using Web.SignIn;
 namespace Web.Enterprises;
 
 /// <summary>The registry of enterprises, for officers of the nodes that cover them and above.</summary>
+[Tags("Enterprises")]
 public sealed class EnterpriseRoutes : IRoutes
 {
     private const int Page = 50;

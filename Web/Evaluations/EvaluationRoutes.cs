@@ -1,6 +1,7 @@
 using Grains.Elections;
 using Grains.Evaluations;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Elections;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Evaluations;
 
 /// <summary>The yearly evaluation of a branch's members (民主评议).</summary>
+[Tags("Evaluations")]
 public sealed class EvaluationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -12,6 +12,7 @@ using Web.Gatherings;
 namespace Web.Exports;
 
 /// <summary>Attendance and polls of a gathering as files, for its officers; each export is on record.</summary>
+[Tags("Exports")]
 public sealed class ExportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -31,7 +32,7 @@ public sealed class ExportRoutes : IRoutes
 }
 
 /// <summary>Checks who exports, puts it on record, and writes the file line by line.</summary>
-public sealed class GatheringExports(Looks looks, RosterReader rosters, LogQueries log, HubCalendar calendar, Spool spools) : IFeature
+public sealed class GatheringExports(Looks looks, GatheringRosterReader rosters, LogQueries log, HubCalendar calendar, Spool spools) : IFeature
 {
     /// <param name="table">The rows; null where there is no such thing.</param>
     public async Task<IResult> Answer(

@@ -6,6 +6,7 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Api;
@@ -34,6 +35,7 @@ public sealed record FoundCardView(
     string Id, string Name, string Sort, string? Industry, string? Region, FoundStepView[] Line, FoundStepView[] Below, bool Opens, bool MayMove, bool MayVisit);
 
 /// <summary>Finding an organisation by name, place, industry or topic, and what it is.</summary>
+[Tags("Find")]
 public sealed class FindRoutes : IRoutes
 {
     private const int Page = 30;

@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Forum;
 
 /// <summary>The forum. Replies are written, taken back and judged over the live connection, as in a gathering.</summary>
+[Tags("Forum")]
 public sealed class TopicRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

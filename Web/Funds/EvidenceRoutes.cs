@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Funds;
 
 /// <summary>The minutes and documents that spending rests on.</summary>
+[Tags("Funds")]
 public sealed class EvidenceRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

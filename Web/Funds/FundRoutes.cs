@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.Funds;
 
 /// <summary>Funds, the books behind them, and the yearly report.</summary>
+[Tags("Funds")]
 public sealed class FundRoutes : IRoutes
 {
     private const string JsonLines = "application/x-ndjson";

@@ -5,6 +5,7 @@ using Grains.Rules;
 using Grains.Statistics;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Coverage;
@@ -15,6 +16,7 @@ using Web.SignIn;
 namespace Web.Gaps;
 
 /// <summary>Effective coverage, and the lists of what it lacks.</summary>
+[Tags("Gaps")]
 public sealed class GapRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

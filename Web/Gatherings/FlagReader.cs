@@ -5,7 +5,6 @@ using Grains.Minutes;
 using Grains.Rules;
 using Microsoft.AspNetCore.Http;
 using Web.Api;
-using Web.Security;
 
 namespace Web.Gatherings;
 

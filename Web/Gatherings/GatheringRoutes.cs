@@ -1,20 +1,16 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Grains.Gatherings;
 using Grains.Minutes;
 using Grains.Rules;
-using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
-using Web.Hosting;
-using Web.Live.Wire;
 using Web.SignIn;
 
 namespace Web.Gatherings;
 
 /// <summary>Reading a gathering.</summary>
+[Tags("Gatherings")]
 public sealed class GatheringRoutes : IRoutes
 {
     private const int LogPage = 200;
@@ -100,7 +96,7 @@ public sealed class GatheringRoutes : IRoutes
 
     /// <summary>For officers; each look is on record.</summary>
     private static async Task<Answer<RosterPageView>> Roster(
-        Entrance? entrance, RosterReader rosters, Looks looks, int? after, string? only, string? q, CancellationToken cancellation)
+        Entrance? entrance, GatheringRosterReader rosters, Looks looks, int? after, string? only, string? q, CancellationToken cancellation)
     {
         Presence? wanted = only switch
         {
@@ -137,7 +133,7 @@ public sealed class GatheringRoutes : IRoutes
             [.. (await log.Polls(entrance.Id, cancellation)).Select(PollView.Of)]);
 
     private static async Task<Answer<BallotsView>> Ballots(
-        string poll, Entrance? entrance, Looks looks, LogQueries log, MeetingLogs logs, RosterReader rosters, CancellationToken cancellation)
+        string poll, Entrance? entrance, Looks looks, LogQueries log, MeetingLogs logs, GatheringRosterReader rosters, CancellationToken cancellation)
     {
         if (entrance is not { Officer: true })
         {

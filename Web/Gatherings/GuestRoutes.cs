@@ -73,6 +73,7 @@ public sealed record GuestCaller(string Gathering, Actor Actor, RelayDirectory R
 }
 
 /// <summary>Everything a guest can do. Guests stay off the live hub, whose methods all assume a member.</summary>
+[Tags("Gatherings")]
 public sealed class GuestRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -5,6 +5,7 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Live.Rooms;
@@ -29,6 +30,7 @@ public sealed record OnSiteRequest(string? Member, bool On);
 public sealed record ChairingView(NamedPerson Chair, NamedPerson[] Chairs, UnitGaps Gaps, DutyProof? Proof);
 
 /// <summary>Running a meeting: the agenda, the chair, the 记录人 and the 现场 marks.</summary>
+[Tags("Gatherings")]
 public sealed class ProceedingsRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -6,6 +6,7 @@ using Grains.Text;
 using Grains.Time;
 using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
@@ -14,6 +15,7 @@ using Web.SignIn;
 namespace Web.Gatherings;
 
 /// <summary>召集: the kinds on offer, who would be expected, and the summons itself.</summary>
+[Tags("Gatherings")]
 public sealed partial class SummonRoutes : IRoutes
 {
     private const int ShortestMinutes = 5;

@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Halls;
 
 /// <summary>The screen in the hall: pairing it, what it shows, and checking in with its code.</summary>
+[Tags("Halls")]
 public sealed class HallRoutes : IRoutes
 {
     private const string Cookie = "hub-hall";

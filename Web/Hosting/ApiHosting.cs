@@ -1,3 +1,4 @@
+using System.Reflection;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -21,13 +22,17 @@ public static class ApiHosting
         });
         api.AddEndpointFilter(RefuseNoId);
         api.AddEndpointFilter(Answers.UntilDecided);
-        foreach (var routes in typeof(IRoutes).Assembly.GetTypes().Where(static type => type.IsClass && typeof(IRoutes).IsAssignableFrom(type)))
+        // The API document describes a shared schema as the first route uses it, so this order is part of the document.
+        foreach (var routes in Features.Implementing<IRoutes>(typeof(IRoutes).Assembly).OrderByDescending(TagOf, StringComparer.Ordinal))
         {
-            ((IRoutes)Activator.CreateInstance(routes)!).Map(api);
+            ((IRoutes)Activator.CreateInstance(routes)!).Map(api.MapGroup("").WithTags(TagOf(routes)));
         }
 
         api.Map("/{**unknown}", Unknown).AllowAnonymous();
     }
+
+    private static string TagOf(Type routes) => routes.GetCustomAttribute<TagsAttribute>()?.Tags.Single()
+        ?? throw new InvalidOperationException($"{routes.Name} needs [Tags], its heading in the API reference.");
 
     // No feature has to look whether what stands in the path can be an id at all.
     private static ValueTask<object?> RefuseNoId(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>

@@ -18,7 +18,6 @@ using Web.Contact;
 using Web.Disclosures;
 using Web.Live;
 using Web.Live.Sockets;
-using Web.Media;
 using Web.Operate;
 using Web.Security;
 using Web.SignIn;

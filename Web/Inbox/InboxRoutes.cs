@@ -14,6 +14,7 @@ using Web.SignIn;
 namespace Web.Inbox;
 
 /// <summary>The member's own inbox, and how far a summons has got.</summary>
+[Tags("Inbox")]
 public sealed class InboxRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

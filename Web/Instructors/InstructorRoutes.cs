@@ -5,6 +5,7 @@ using Grains.Rules;
 using Grains.Statistics;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Coverage;
@@ -13,6 +14,7 @@ using Web.SignIn;
 namespace Web.Instructors;
 
 /// <summary>Full-time workers, and the instructors and committee members who look after enterprises.</summary>
+[Tags("Instructors")]
 public sealed class InstructorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

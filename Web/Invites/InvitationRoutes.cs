@@ -14,6 +14,7 @@ using Web.SignIn;
 namespace Web.Invites;
 
 /// <summary>For those who keep an organisation's files: who has joined, slips, the group's code, and the claims that wait.</summary>
+[Tags("Invites")]
 public sealed class InvitationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Invites;
 
 /// <summary>For somebody who has scanned a slip or a group's code, and has no session yet.</summary>
+[Tags("Invites")]
 public sealed class JoinRoutes : IRoutes
 {
     private const int TicketLeast = 22, TicketMost = 64;

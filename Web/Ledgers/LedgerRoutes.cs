@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Ledgers;
 
 /// <summary>台账, to read and as a workbook.</summary>
+[Tags("Ledgers")]
 public sealed class LedgerRoutes : IRoutes
 {
     private static readonly ExportFile Workbook = ExportFile.Xlsx("ledger");

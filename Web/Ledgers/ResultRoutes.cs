@@ -2,6 +2,7 @@ using Grains.Organisation;
 using Grains.Results;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
@@ -11,6 +12,7 @@ using Web.SignIn;
 namespace Web.Ledgers;
 
 /// <summary>成果: entered by members and units, confirmed by the secretary.</summary>
+[Tags("Ledgers")]
 public sealed class ResultRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

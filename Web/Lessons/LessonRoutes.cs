@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.Lessons;
 
 /// <summary>Lessons that members record. The recording arrives first, through <see cref="UploadRoutes"/>.</summary>
+[Tags("Lessons")]
 public sealed class LessonRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

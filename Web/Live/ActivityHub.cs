@@ -268,7 +268,7 @@ public sealed class ActivityHub(
 
         var live = await branches.Watch(me, await actors.Of(me), node);
         // Who has just founded or joined something looks at its page before the standing read before has aged.
-        if (live is null && Outside.IsId(node) && await actors.Again(me.Member) is { } fresh)
+        if (live is null && OutsideTree.IsId(node) && await actors.Again(me.Member) is { } fresh)
         {
             live = await branches.Watch(me, fresh, node);
         }

@@ -58,11 +58,11 @@ public static class LiveServices
         services.AddSingleton<BranchWatches>();
         services.AddSingleton<SessionWatch>();
         services.AddSingleton<MetricBoard>();
-        services.AddSingleton<NodeFigures>();
+        services.AddSingleton<WebNodeFigures>();
         services.AddSingleton<GatewayListener>();
         services.AddSingleton<HubGuard>();
         services.AddSingleton<LiveSockets>();
-        services.AddSingleton<Admission>();
+        services.AddSingleton<SocketAdmission>();
         services.AddHostedService<GatewayNode>();
         services.Configure<KestrelServerOptions>(static server =>
         {
@@ -93,7 +93,7 @@ public static class LiveServices
         return services;
     }
 
-    /// <summary>Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs <see cref="Handover.Offer"/>.</summary>
+    /// <summary>Maps the hub; who is not signed in, or has to set a password first, gets no socket. Needs <see cref="SocketHandover.Offer"/>.</summary>
     public static IEndpointConventionBuilder MapHubLive(this IEndpointRouteBuilder endpoints, string path = "/hub")
     {
         var sockets = endpoints.CreateApplicationBuilder();

@@ -17,6 +17,7 @@ using Web.SignIn;
 namespace Web.Media;
 
 /// <summary>Pictures and recordings: taken in by content, served only to those who may see their gathering, consultation or dossier.</summary>
+[Tags("Media")]
 public sealed class MediaRoutes : IRoutes
 {
     /// <summary>The browser keeps it and asks each time: what was hidden, or is no longer for this member, is not shown from a cache.</summary>

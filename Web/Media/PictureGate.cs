@@ -7,8 +7,6 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Study;
 using Grains.Transfers;
-using Storage.Queries;
-using Web.Api;
 using Web.Gatherings;
 using Web.Live.Wire;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Grains.Media;
 using Grains.Rules;
 using Grains.Settings;

@@ -11,6 +11,7 @@ using Web.SignIn;
 namespace Web.Mediations;
 
 /// <summary>What mediations have beside the routes of all cases. A side without an account comes by its code.</summary>
+[Tags("Mediations")]
 public sealed class MediationRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

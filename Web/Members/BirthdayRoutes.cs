@@ -2,6 +2,7 @@ using Grains.Members;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Members;
 
 /// <summary>For those who keep the members' files: whom to congratulate in a month.</summary>
+[Tags("Members")]
 public sealed class BirthdayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/nodes/{id}/birthdays", async Task<Answer<BirthdaysView>> (

@@ -3,6 +3,7 @@ using Grains.Organisation;
 using Grains.Rules;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -10,6 +11,7 @@ using Web.SignIn;
 namespace Web.Members;
 
 /// <summary>A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.</summary>
+[Tags("Members")]
 public sealed class CodeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);

@@ -11,6 +11,7 @@ using Web.SignIn;
 namespace Web.Members;
 
 /// <summary>What the member's own devices share: drafts, what is muted, what was seen. It is on no record and nobody else can ask for it.</summary>
+[Tags("Members")]
 public sealed class OwnStateRoutes : IRoutes
 {
     /// <summary>More entries than a ledger will ever have.</summary>

@@ -11,6 +11,7 @@ using Web.SignIn;
 namespace Web.Members;
 
 /// <summary>Who may see a member's membership: the member's own choice.</summary>
+[Tags("Members")]
 public sealed class PrivacyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Minutes;
 
 /// <summary>What follows a meeting: its minutes, published decisions, and the reader's own mark with 补学.</summary>
+[Tags("Minutes")]
 public sealed class MinutesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

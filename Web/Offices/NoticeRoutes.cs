@@ -20,6 +20,7 @@ using Grains.Time;
 using Grains.Training;
 using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -27,6 +28,7 @@ using Web.SignIn;
 namespace Web.Offices;
 
 /// <summary>What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.</summary>
+[Tags("Offices")]
 public sealed class NoticeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) =>

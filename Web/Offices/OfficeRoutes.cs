@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Offices;
 
 /// <summary>Posts: who holds what, appointing and ending, terms that end soon.</summary>
+[Tags("Offices")]
 public sealed class OfficeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

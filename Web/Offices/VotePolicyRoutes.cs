@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Offices;
 
 /// <summary>Votes for those whose formal relation is elsewhere (S0-35): off by default, shown to every member of the node where it is on.</summary>
+[Tags("Offices")]
 public sealed class VotePolicyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -5,6 +5,7 @@ using Grains.Operators;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Api;
@@ -13,6 +14,7 @@ using Web.SignIn;
 namespace Web.Operate;
 
 /// <summary>系统运行, for the root's officers: what the nodes told of themselves and the gatherings that run.</summary>
+[Tags("Operate")]
 public sealed class OperateRoutes : IRoutes
 {
     /// <summary>Everything live, wherever it was summoned.</summary>

@@ -17,6 +17,7 @@ using Web.SignIn;
 namespace Web.Organisation;
 
 /// <summary>Pages of nodes, the first page with the own branch, and the nodes for which the member may summon.</summary>
+[Tags("Organisation")]
 public sealed class NodeRoutes : IRoutes
 {
     /// <summary>Names of those online that one look shows.</summary>
@@ -66,12 +67,12 @@ public sealed class NodeRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        var ids = actor.Offices.Where(o => !Outside.IsOutside(o.Path) && Rights.Convenes(actor, o.Path))
+        var ids = actor.Offices.Where(o => !OutsideTree.IsOutside(o.Path) && Rights.Convenes(actor, o.Path))
             .Select(static o => o.Node).Distinct().ToArray();
         var delegated = await summoning.Delegated(actor);
         var summonable = (await nodes.WithBelow(ids, cancellation)).Concat((await nodes.WithBelow(delegated, cancellation)).Where(n => delegated.Contains(n.Id)))
             .Select(static n => new SummonNodeView(n.Id, n.Name, n.Kind, n.Members, n.Subtree)).ToList();
-        foreach (var membership in actor.Memberships.Where(m => Outside.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null))
+        foreach (var membership in actor.Memberships.Where(m => OutsideTree.IsOutside(m.Path) && Rights.AskSummon(actor, m.Path) is null))
         {
             if (await virtuals.One(membership.Node, cancellation) is { } found)
             {
@@ -97,7 +98,7 @@ public sealed class OwnGatherings(GatheringDoor gatherings, NodeDoor door, NodeR
 }
 
 /// <summary>Puts a node's page together. Party members are counted; activists and others stand apart in the categories.</summary>
-public sealed class NodeReader(NodeQueries nodes, NodeCounts counts, GatheringDoor gatherings, IGrainFactory grains, TimeProvider clock) : IFeature
+public sealed class NodeReader(NodeQueries nodes, NodeCountCache counts, GatheringDoor gatherings, IGrainFactory grains, TimeProvider clock) : IFeature
 {
     public async Task<NodeView> Read(NodePlace place, CancellationToken cancellation)
     {

@@ -6,6 +6,7 @@ using Grains.Organisation.Tree;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
@@ -14,6 +15,7 @@ using Web.SignIn;
 namespace Web.Organisation;
 
 /// <summary>The tree for officers: children page by page, search, both lines, history, rosters of past days, and its changes.</summary>
+[Tags("Organisation")]
 public sealed class TreeRoutes : IRoutes
 {
     private const int Page = 50;

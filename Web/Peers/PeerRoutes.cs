@@ -1,6 +1,7 @@
 using Grains.Peers;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Cases;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Peers;
 
 /// <summary>书记找书记: cards, requests, and what joint cases have beside the routes of all cases.</summary>
+[Tags("Peers")]
 public sealed class PeerRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

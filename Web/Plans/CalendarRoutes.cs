@@ -18,6 +18,7 @@ using Web.SignIn;
 namespace Web.Plans;
 
 /// <summary>Meetings for calendar apps: one as a file, or all of a member's at a secret address.</summary>
+[Tags("Plans")]
 public sealed class CalendarRoutes : IRoutes
 {
     private const string Calendar = "text/calendar";

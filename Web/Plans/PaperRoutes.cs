@@ -16,6 +16,7 @@ using Web.Media;
 namespace Web.Plans;
 
 /// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>
+[Tags("Plans")]
 public sealed class PaperRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

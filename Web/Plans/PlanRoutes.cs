@@ -4,6 +4,7 @@ using Grains.Plans;
 using Grains.Rules;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Gatherings;
@@ -11,6 +12,7 @@ using Web.Gatherings;
 namespace Web.Plans;
 
 /// <summary>A planned meeting: replies, proposals and changes.</summary>
+[Tags("Plans")]
 public sealed class PlanRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -4,6 +4,7 @@ using Grains.Rules;
 using Grains.Time;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Coverage;
@@ -13,6 +14,7 @@ using Web.SignIn;
 namespace Web.Pockets;
 
 /// <summary>Bringing pocket members back: invitations and their answers, who was found again, the cards of grids, and namesakes.</summary>
+[Tags("Pockets")]
 public sealed class OutreachRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

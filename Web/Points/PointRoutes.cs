@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.Points;
 
 /// <summary>The member's own points. Nobody sees another's.</summary>
+[Tags("Points")]
 public sealed class PointRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapGet("/points", Read);

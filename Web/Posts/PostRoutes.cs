@@ -1,6 +1,7 @@
 using Grains.Elections;
 using Grains.Posts;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Elections;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Posts;
 
 /// <summary>Elections of a branch's 运营官, 财务官 and 宣传官.</summary>
+[Tags("Posts")]
 public sealed class PostRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

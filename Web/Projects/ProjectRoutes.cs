@@ -15,6 +15,7 @@ using Web.SignIn;
 namespace Web.Projects;
 
 /// <summary>Projects that units claim, and their progress.</summary>
+[Tags("Projects")]
 public sealed class ProjectRoutes : IRoutes
 {
     private const string Bytes = "application/octet-stream";

@@ -1,6 +1,7 @@
 using Grains.Reports;
 using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Reports;
 
 /// <summary>Forms and the branches' reports, for those who keep the files.</summary>
+[Tags("Reports")]
 public sealed class ReportRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
@@ -27,5 +29,5 @@ public sealed class ReportRoutes : IRoutes
 /// <summary>The form, bulletin or result that a command made.</summary>
 public sealed record RecordId(string Id)
 {
-    internal static Answer<RecordId> Of(Outcome outcome) => outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));
+    internal static Answer<RecordId> Of(CommandOutcome outcome) => outcome.Refusal ?? Answers.Ok(new RecordId(outcome.Result));
 }

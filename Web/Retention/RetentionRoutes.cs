@@ -1,6 +1,7 @@
 using Grains.Operators;
 using Grains.Retention;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Admin;
 using Web.Api;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Retention;
 
 /// <summary>How long data is kept, for operators; and what a member can take back.</summary>
+[Tags("Retention")]
 public sealed class RetentionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -3,6 +3,7 @@ using Grains.Rules;
 using Grains.Search;
 using Grains.Text;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -14,6 +15,7 @@ namespace Web.Search;
 public sealed record SearchFor(string? Words, [Optional] string? After);
 
 /// <summary>Searches what the member may read. The words come in the body: addresses are kept by proxies and browsers.</summary>
+[Tags("Search")]
 public sealed class SearchRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/search", Find);

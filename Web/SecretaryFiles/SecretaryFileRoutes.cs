@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.SecretaryFiles;
 
 /// <summary>The files of secretaries and instructors. Every look at somebody else's is on record, where that person can see it.</summary>
+[Tags("SecretaryFiles")]
 public sealed class SecretaryFileRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Selections;
 
 /// <summary>双荐双考双选: the public page, the candidates, and those who choose among them.</summary>
+[Tags("Selections")]
 public sealed class SelectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

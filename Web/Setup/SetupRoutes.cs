@@ -8,7 +8,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Api;
 using Web.Data;
-using Web.Import;
 using Web.Live.Wire;
 using Web.SignIn;
 
@@ -17,6 +16,7 @@ namespace Web.Setup;
 /// <summary>
 /// Setting an empty hub up. All but the first route take the secret of the printed link, in the header <see cref="Header"/>.
 /// </summary>
+[Tags("Setup")]
 public sealed class SetupRoutes : IRoutes
 {
     public const string Header = "X-Hub-Setup";

@@ -9,6 +9,7 @@ using Web.Api;
 namespace Web.SignIn;
 
 /// <summary>The ways into an account, as its owner sees them and as the officer who keeps the member's file does.</summary>
+[Tags("SignIn")]
 public sealed class AccountRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -11,6 +11,7 @@ using Web.Api;
 namespace Web.SignIn;
 
 /// <summary>Setting up second factors, and removing those that are lost.</summary>
+[Tags("SignIn")]
 public sealed class FactorRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

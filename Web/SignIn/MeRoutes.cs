@@ -10,13 +10,13 @@ using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Storage.Queries;
 using Web.Api;
 using Web.Api.Views;
 
 namespace Web.SignIn;
 
 /// <summary>The signed-in member's own page, rights and sign-in sessions.</summary>
+[Tags("SignIn")]
 public sealed class MeRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

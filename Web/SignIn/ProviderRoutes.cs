@@ -14,6 +14,7 @@ namespace Web.SignIn;
 /// Signing in through the company: one tap on a message, or a button on the sign-in page, and the provider says who it is.
 /// Whom the hub cannot find by that signs in once with the password and may link the two.
 /// </summary>
+[Tags("SignIn")]
 public sealed class ProviderRoutes : IRoutes
 {
     private const string StateCookie = "hub-outside-state";

@@ -12,6 +12,7 @@ using Web.Security;
 namespace Web.SignIn;
 
 /// <summary>A forgotten password, replaced with a code sent by SMS. The answers and their delays are the same for any phone.</summary>
+[Tags("SignIn")]
 public sealed class ResetRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -9,6 +9,7 @@ using Web.Api.Views;
 namespace Web.SignIn;
 
 /// <summary>The second step of a sign-in: a code from the app, a passkey or a recovery code.</summary>
+[Tags("SignIn")]
 public sealed class SecondStepRoutes : IRoutes
 {
     private const int AppDigits = 6;

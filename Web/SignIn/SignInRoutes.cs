@@ -11,6 +11,7 @@ using Web.Live.Node;
 namespace Web.SignIn;
 
 /// <summary>Signing in and out.</summary>
+[Tags("SignIn")]
 public sealed class SignInRoutes : IRoutes
 {
     private const int DeviceCodePoints = 60;

@@ -14,6 +14,7 @@ using Web.SignIn;
 namespace Web.Staff;
 
 /// <summary>The company's directory: operators see counts, and the officers of a branch see who has left.</summary>
+[Tags("Staff")]
 public sealed class DirectoryRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

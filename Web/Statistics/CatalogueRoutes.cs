@@ -2,6 +2,7 @@ using Grains.Rules;
 using Grains.Statistics;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Statistics;
 
 /// <summary>The catalogue's figures of a period, for officers on either line, and what members state for them.</summary>
+[Tags("Statistics")]
 public sealed class CatalogueRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -16,6 +16,7 @@ using Web.SignIn;
 namespace Web.Statistics;
 
 /// <summary>Figures of a node and its subtree, the names behind them for its officers, and the recount for those of the root.</summary>
+[Tags("Statistics")]
 public sealed class StatisticsRoutes : IRoutes
 {
     private const int MonthsMost = 60;
@@ -140,7 +141,7 @@ public sealed class StatisticsDoor(NodeDoor nodes, IOrganisationStore organisati
         }
 
         string[] offices =
-            [.. actor.Offices.Where(office => !Outside.IsOutside(office.Path) && Rights.AskOfficer(actor, office.Path) is null).Select(static office => office.Node)];
+            [.. actor.Offices.Where(office => !OutsideTree.IsOutside(office.Path) && Rights.AskOfficer(actor, office.Path) is null).Select(static office => office.Node)];
         return offices.Length > 0 && await grains.GetGrain<ICountsGrain>(ICountsGrain.Key).IsBelow(node, offices, Line.Sector)
             ? new StatisticsPlace(row, actor, Officer: true, Names: false)
             : null;

@@ -1,6 +1,7 @@
 using Grains.Rules;
 using Grains.Study.Platforms;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>An item's copies on other platforms.</summary>
+[Tags("Study")]
 public sealed class PlatformRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

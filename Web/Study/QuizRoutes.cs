@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>Five questions a day. Nobody else is shown how a member answers.</summary>
+[Tags("Study")]
 public sealed class QuizRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

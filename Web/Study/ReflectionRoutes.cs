@@ -10,6 +10,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>Reads what stands below an item. It is written, taken back and judged over the live connection, as in a gathering.</summary>
+[Tags("Study")]
 public sealed class ReflectionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -3,6 +3,7 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Time;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -10,6 +11,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>What officers write and release: a node's week, and one item from the first word to its withdrawal.</summary>
+[Tags("Study")]
 public sealed class StudyDeskRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -1,7 +1,5 @@
-using Grains.Organisation;
 using Grains.Rules;
 using Grains.Study;
-using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -12,6 +10,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>What members read. Thousands open it in the same minutes, so their standing is believed for as long as on the live connection.</summary>
+[Tags("Study")]
 public sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

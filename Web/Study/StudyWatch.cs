@@ -2,7 +2,6 @@ using Grains.Rules;
 using Grains.Study;
 using Grains.Time;
 using Storage;
-using Web.Api;
 using Web.Live.Connections;
 using Web.Live.Wire;
 

@@ -1,6 +1,7 @@
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Gatherings;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Study;
 
 /// <summary>Studying an item together.</summary>
+[Tags("Study")]
 public sealed class TogetherRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -1,5 +1,6 @@
 using Grains.Suggestions;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Cases;
@@ -8,6 +9,7 @@ using Web.SignIn;
 namespace Web.Suggestions;
 
 /// <summary>What suggestions have beside the routes of all cases.</summary>
+[Tags("Suggestions")]
 public sealed class SuggestionRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

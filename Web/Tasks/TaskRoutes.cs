@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Tasks;
 
 /// <summary>Task books, their measures, and their import from a workbook.</summary>
+[Tags("Tasks")]
 public sealed class TaskRoutes : IRoutes
 {
     private const long FileMost = 2L << 20;

@@ -5,6 +5,7 @@ using Grains.Members;
 using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Chats;
@@ -18,6 +19,7 @@ using Web.Transfers;
 namespace Web.Today;
 
 /// <summary>今天 in two requests instead of nine, because everybody opens it in the same lunch break. Each part also has a route of its own.</summary>
+[Tags("Today")]
 public sealed class TodayRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -15,6 +15,7 @@ using Web.SignIn;
 namespace Web.Tokens;
 
 /// <summary>Programs that call the hub: their tokens, and posting without the live socket.</summary>
+[Tags("Tokens")]
 public sealed class TokenRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -3,6 +3,7 @@ using Grains.Months;
 using Grains.Rules;
 using Grains.Training;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
@@ -11,6 +12,7 @@ using Web.SignIn;
 namespace Web.Training;
 
 /// <summary>Hours, classes, online courses, certificates and training bases.</summary>
+[Tags("Training")]
 public sealed class TrainingRoutes : IRoutes
 {
     /// <summary>A plan with fifty questions is larger than other requests.</summary>
@@ -85,7 +87,7 @@ public sealed class TrainingRoutes : IRoutes
 
     private static Answer<T> Found<T>(T? value) where T : class => value is null ? Rulebook.NotFound : Answers.Ok(value);
 
-    private static Answer<TrainingCreated> Created(Outcome outcome) => outcome.Refusal is { } refusal ? refusal : Answers.Created(new TrainingCreated(outcome.Result));
+    private static Answer<TrainingCreated> Created(CommandOutcome outcome) => outcome.Refusal is { } refusal ? refusal : Answers.Created(new TrainingCreated(outcome.Result));
 
     /// <summary>Names are shown only after the look is in the audit.</summary>
     private static async Task<Answer<T>> Audited<T>(T value, Looks looks, Actor by, string subject) =>

@@ -2,6 +2,7 @@ using Grains.Operators;
 using Grains.Rules;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Admin;
 using Web.Api;
@@ -10,6 +11,7 @@ using Web.SignIn;
 namespace Web.Transfers;
 
 /// <summary>Letters and receipts between installations, and whose signatures count.</summary>
+[Tags("Transfers")]
 public sealed class LetterRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

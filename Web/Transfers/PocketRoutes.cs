@@ -1,10 +1,10 @@
-using Grains.Coverage;
 using Grains.Organisation;
 using Grains.Rules;
 using Grains.Statistics;
 using Grains.Time;
 using Grains.Transfers;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Live.Wire;
@@ -16,6 +16,7 @@ namespace Web.Transfers;
 /// Who has a letter in the pocket, a temporary one, or none that anybody knows of. Lists of names, so that each look is on
 /// record; names by the one rule that says who sees whom, while the line stays, so that the sums can be checked (ADR 14).
 /// </summary>
+[Tags("Transfers")]
 public sealed class PocketRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

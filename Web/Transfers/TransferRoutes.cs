@@ -15,6 +15,7 @@ using Web.SignIn;
 namespace Web.Transfers;
 
 /// <summary>Transfers of relations, of one member or of a whole unit.</summary>
+[Tags("Transfers")]
 public sealed class TransferRoutes : IRoutes
 {
     private const int TargetsMost = 20;

@@ -11,6 +11,7 @@ using Web.SignIn;
 namespace Web.Venues;
 
 /// <summary>Venues, their bookings, and the 15-minute circle. No route takes the position of a phone.</summary>
+[Tags("Venues")]
 public sealed class VenueRoutes : IRoutes
 {
     private const int FileMost = 1 << 20;

@@ -22,6 +22,7 @@ namespace Web.VirtualBranches;
 /// Virtual branches and life groups: found, join, leave, lead, supervise. <c>{id}</c> is one of either. What changes
 /// anything goes through its grain; what is read comes from the database.
 /// </summary>
+[Tags("VirtualBranches")]
 public sealed class VirtualRoutes : IRoutes
 {
     private const int CountiesShown = 20;
@@ -34,8 +35,8 @@ public sealed class VirtualRoutes : IRoutes
         api.ServiceProvider.GetRequiredService<CountyTable>();
         api.MapGet("/virtual-branches", async (Acting by, VirtualQueries queries, IOptions<VirtualBranchOptions> options, CancellationToken cancellation) =>
             Answers.Ok(new OwnVirtualsView(options.Value.Most, await queries.OfMember(by.Actor.Member, cancellation))));
-        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, Outside.IsVirtualId(asked.Id))).Creates();
-        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, Outside.IsGroupId(asked.Id))).Creates();
+        api.MapPost("/virtual-branches", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, OutsideTree.IsVirtualId(asked.Id))).Creates();
+        api.MapPost("/life-groups", (FoundVirtual asked, Acting by, IGrainFactory grains) => Found(asked, by, grains, OutsideTree.IsGroupId(asked.Id))).Creates();
         api.MapGet("/virtual-branches/texts", async (Acting by, VirtualQueries queries, TimeProvider clock, CancellationToken cancellation) =>
             Answers.Ok(await queries.Texts(clock.Now(), by.Actor.Member, cancellation)));
         api.MapPost("/virtual-branches/texts", async (PublishText asked, Acting by, VirtualService service) =>
@@ -73,7 +74,7 @@ public sealed class VirtualRoutes : IRoutes
 
     private static async Task<Answer<VirtualDoneView>> Send(string id, VirtualCommand command, Actor by, IGrainFactory grains)
     {
-        var (refusal, result) = Outside.IsId(id) ? await grains.GetGrain<IBranchGrain>(id).Submit(by, command) : new(Rulebook.NotFound, "");
+        var (refusal, result) = OutsideTree.IsId(id) ? await grains.GetGrain<IBranchGrain>(id).Submit(by, command) : new(Rulebook.NotFound, "");
         return refusal is null ? new VirtualDoneView(result) : refusal;
     }
 
@@ -111,7 +112,7 @@ public sealed class VirtualRoutes : IRoutes
     private static async Task<Answer<SupervisedPageView>> Supervised(
         Acting by, VirtualQueries queries, string? q, string? after, bool queue = false, CancellationToken cancellation = default)
     {
-        var path = by.Actor.Offices.Select(static o => o.Path).Where(p => !Outside.IsOutside(p) && Rights.AskOfficer(by, p) is null)
+        var path = by.Actor.Offices.Select(static o => o.Path).Where(p => !OutsideTree.IsOutside(p) && Rights.AskOfficer(by, p) is null)
             .OrderBy(static p => p.Length).FirstOrDefault();
         if (path is null || q?.Length > Shape.IdMost)
         {
@@ -227,10 +228,10 @@ public sealed class VirtualRoutes : IRoutes
 
     /// <summary>One that has ended, or never was, does not exist.</summary>
     private static async Task<VirtualBranchRow?> Open(string id, VirtualQueries queries, CancellationToken cancellation) =>
-        Outside.IsId(id) && await queries.Row(id, cancellation) is { IsRunning: true } row ? row : null;
+        OutsideTree.IsId(id) && await queries.Row(id, cancellation) is { IsRunning: true } row ? row : null;
 
     private static async Task<VirtualSummary?> After(VirtualQueries queries, string? after, CancellationToken cancellation) =>
-        Outside.IsId(after) ? await queries.One(after, cancellation) : null;
+        OutsideTree.IsId(after) ? await queries.One(after, cancellation) : null;
 
     private static long Moment(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var ms) && ms < VirtualQueries.MomentMost ? ms : 0;

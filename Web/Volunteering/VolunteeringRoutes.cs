@@ -2,6 +2,7 @@ using Grains.Activities;
 using Grains.Rules;
 using Grains.Volunteering;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.SignIn;
@@ -9,6 +10,7 @@ using Web.SignIn;
 namespace Web.Volunteering;
 
 /// <summary>Stints, their certificates, and the yearly quota.</summary>
+[Tags("Volunteering")]
 public sealed class VolunteeringRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

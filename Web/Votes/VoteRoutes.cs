@@ -13,6 +13,7 @@ using Web.SignIn;
 namespace Web.Votes;
 
 /// <summary>Running a meeting's votes. Ballots go through the socket instead, where no proxy logs who sent one and when.</summary>
+[Tags("Votes")]
 public sealed class VoteRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

@@ -3,6 +3,7 @@ using Grains.Rules;
 using Grains.Time;
 using Grains.Votes;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Api;
 using Web.Members;
@@ -12,6 +13,7 @@ using Web.SignIn;
 namespace Web.Votes;
 
 /// <summary>What is settled before a meeting: the policy, permission to vote on phones, and exclusions.</summary>
+[Tags("Votes")]
 public sealed class VotingRulesRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)

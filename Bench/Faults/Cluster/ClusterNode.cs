@@ -1,5 +1,3 @@
-using Bench.Fanout;
-
 namespace Bench.Faults.Cluster;
 
 /// <summary>One process of a cluster. It comes back at the ports that it had.</summary>

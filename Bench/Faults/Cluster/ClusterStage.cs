@@ -1,12 +1,8 @@
 using System.Net;
-using Bench.Fanout;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Orleans;
 using Orleans.Configuration;
-using Orleans.Hosting;
-using Orleans.Runtime;
 using Silo.Hosting;
 using Storage;
 

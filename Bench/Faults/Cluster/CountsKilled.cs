@@ -2,9 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Bench.Fanout;
 using Grains.Statistics;
-using Orleans;
 
 namespace Bench.Faults.Cluster;
 

@@ -2,11 +2,9 @@ using Grains.Commands;
 using Grains.Enterprises;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
-using Grains.Rules;
 using Grains.Tests.Relations;
 using Grains.Tests.Storage;
 using Microsoft.Extensions.DependencyInjection;
-using Storage;
 
 namespace Grains.Tests.Organisation.Tree;
 

@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Commands;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Rules;

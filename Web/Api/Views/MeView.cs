@@ -1,4 +1,3 @@
-using Grains.Organisation;
 using Grains.Organisation.Tree;
 using Grains.Points;
 using Grains.Rules;

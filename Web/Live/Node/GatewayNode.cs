@@ -4,7 +4,6 @@ using Microsoft.Extensions.Logging;
 using Web.Live.Connections;
 using Web.Live.Rooms;
 using Web.Live.Sockets;
-using Web.Live.Wire;
 using Web.Study;
 
 namespace Web.Live.Node;
@@ -16,7 +15,7 @@ namespace Web.Live.Node;
 /// </summary>
 public sealed partial class GatewayNode(
     LiveOptions options, ILiveGrains grains, GatewayListener listener, HubConnections connections, LiveSockets sockets, RelayDirectory relays, Visits visits,
-    OnlineReports online, BranchWatches branches, SessionWatch sessions, NodeFigures figures, ActorReader actors, StudyWatch study, ReflectionWatches reflections, ReadingReports readers, IHostApplicationLifetime lifetime,
+    OnlineReports online, BranchWatches branches, SessionWatch sessions, WebNodeFigures figures, ActorReader actors, StudyWatch study, ReflectionWatches reflections, ReadingReports readers, IHostApplicationLifetime lifetime,
     Pace pace, LiveMeter meter, TimeProvider time, ILogger<GatewayNode> logger) : BackgroundService
 {
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(250);

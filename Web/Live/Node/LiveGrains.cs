@@ -6,7 +6,6 @@ using Grains.Gatherings;
 using Grains.Members;
 using Grains.Operations;
 using Grains.Study;
-using Orleans;
 
 namespace Web.Live.Node;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Grains.Gatherings;
 using Web.Live.Connections;
 using Web.Live.Node;
 using Web.Live.Sockets;

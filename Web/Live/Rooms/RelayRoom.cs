@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Grains.Rules;
-using Microsoft.AspNetCore.SignalR;
 using Web.Live.Connections;
 
 namespace Web.Live.Rooms;

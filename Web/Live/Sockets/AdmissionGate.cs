@@ -9,8 +9,8 @@ using Web.Security;
 
 namespace Web.Live.Sockets;
 
-/// <summary>Stands before everything that a handshake costs and turns away whom <see cref="Admission"/> does not take: at first by the address, then by the session.</summary>
-public sealed class AdmissionGate(RequestDelegate next, Admission admission, LiveMeter meter)
+/// <summary>Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at first by the address, then by the session.</summary>
+public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admission, LiveMeter meter)
 {
     public async Task InvokeAsync(HttpContext context)
     {
@@ -70,6 +70,6 @@ public sealed class AdmissionGate(RequestDelegate next, Admission admission, Liv
     private Task TurnAway(HttpContext context, string reason)
     {
         meter.TurnedAway(reason);
-        return Answers.Write(context, Rulebook.Busy, retryAfter: Admission.RetryAfter());
+        return Answers.Write(context, Rulebook.Busy, retryAfter: SocketAdmission.RetryAfter());
     }
 }

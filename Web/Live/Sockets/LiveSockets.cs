@@ -30,7 +30,7 @@ public sealed class LiveSockets(IServiceProvider services)
 
     public int Count => _all.Count;
 
-    /// <summary>Answers a handshake. The request ends there; its connection is served afterwards (<see cref="Handover"/>).</summary>
+    /// <summary>Answers a handshake. The request ends there; its connection is served afterwards (<see cref="SocketHandover"/>).</summary>
     public async Task AcceptAsync(HttpContext context)
     {
         if (!context.WebSockets.IsWebSocketRequest || context.Features.Get<IHttpUpgradeFeature>() is not { IsUpgradableRequest: true })
@@ -39,7 +39,7 @@ public sealed class LiveSockets(IServiceProvider services)
             return;
         }
 
-        var handover = context.Features.GetRequiredFeature<Handover>();
+        var handover = context.Features.GetRequiredFeature<SocketHandover>();
         var caller = (context.User.Member(), context.User.Session());
         // What guards a page (its content policy alone is a kilobyte) says nothing to a socket.
         context.Response.Headers.Clear();

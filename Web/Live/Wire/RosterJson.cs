@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Rules;
 
 namespace Web.Live.Wire;
 

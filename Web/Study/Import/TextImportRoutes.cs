@@ -12,6 +12,7 @@ using Web.SignIn;
 namespace Web.Study.Import;
 
 /// <summary>Takes a file, a picture or pasted HTML for an item.</summary>
+[Tags("Study.Import")]
 public sealed class TextImportRoutes : IRoutes
 {
     private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(30);

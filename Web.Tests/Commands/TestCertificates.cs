@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Web.Tests.Commands;
 
-internal static class Certificates
+internal static class TestCertificates
 {
     public static X509Certificate2 Create(string host, DateTimeOffset until)
     {

@@ -9,13 +9,13 @@ namespace Web.Live.Sockets;
 /// headers, its scope of services, the HTTP parser and every middleware that waits for it: about half of what a connection
 /// costs. So the request ends with the handshake, and the socket is served here, below HTTP and above TLS.
 /// </summary>
-public sealed class Handover : IConnectionHeartbeatFeature
+public sealed class SocketHandover : IConnectionHeartbeatFeature
 {
     private Action? _beat;
     private ConnectionDelegate? _heir;
 
     /// <summary>Every address that serves the live hub needs this, after its TLS if it has any.</summary>
-    public static void Offer(IConnectionBuilder listen) => listen.Use(static http => connection => new Handover().RunAsync(connection, http));
+    public static void Offer(IConnectionBuilder listen) => listen.Use(static http => connection => new SocketHandover().RunAsync(connection, http));
 
     /// <summary>Names who serves the connection once HTTP is done with it.</summary>
     public void To(ConnectionDelegate heir) => _heir = heir;
@@ -26,7 +26,7 @@ public sealed class Handover : IConnectionHeartbeatFeature
     private async Task RunAsync(ConnectionContext connection, ConnectionDelegate http)
     {
         var features = connection.Features;
-        features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(static handover => ((Handover)handover)._beat?.Invoke(), this);
+        features.GetRequiredFeature<IConnectionHeartbeatFeature>().OnHeartbeat(static handover => ((SocketHandover)handover)._beat?.Invoke(), this);
         features.Set<IConnectionHeartbeatFeature>(this);
         features.Set(this);
         await http(connection);

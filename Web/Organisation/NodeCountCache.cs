@@ -13,7 +13,7 @@ public sealed record NodeHeads(IReadOnlyList<Headcount> Heads, IReadOnlyList<Nod
 /// what took long (a province) is believed for a multiple of that, so that its page never costs more than a share of
 /// one core.
 /// </summary>
-public sealed class NodeCounts(NodeQueries nodes, VirtualQueries virtuals, TimeProvider time) : IFeature
+public sealed class NodeCountCache(NodeQueries nodes, VirtualQueries virtuals, TimeProvider time) : IFeature
 {
     private const int TrustTimes = 20;
     private static readonly TimeSpan Quick = TimeSpan.FromMilliseconds(20);
@@ -50,7 +50,7 @@ public sealed class NodeCounts(NodeQueries nodes, VirtualQueries virtuals, TimeP
     }
 
     // Not cancelled with the caller who came first: others wait for it.
-    private async Task<NodeHeads> Read(NodeRow node) => Outside.IsOutside(node.Path)
+    private async Task<NodeHeads> Read(NodeRow node) => OutsideTree.IsOutside(node.Path)
         ? new NodeHeads(await virtuals.Heads(node.Id), [])
         : new NodeHeads(await nodes.Heads(node.Id, node.Path), await nodes.Below(node.Id));
 

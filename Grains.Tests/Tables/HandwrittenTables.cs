@@ -5,7 +5,7 @@ using Grains.Tables;
 namespace Grains.Tests.Tables;
 
 /// <summary>A hub with a few organisations, and tables written by hand to be checked against it.</summary>
-internal static class Hand
+internal static class HandwrittenTables
 {
     public static readonly DateOnly Today = new(2026, 12, 1);
 

@@ -11,7 +11,7 @@ namespace Web.Live.Node;
 /// Tells the operators' page once a second how this node does. What cannot be told is told a second later: a page with
 /// a gap is all that comes of it.
 /// </summary>
-public sealed class NodeFigures(LiveOptions options, MetricBoard board, RelayDirectory relays, ILiveGrains grains, TimeProvider time)
+public sealed class WebNodeFigures(LiveOptions options, MetricBoard board, RelayDirectory relays, ILiveGrains grains, TimeProvider time)
 {
     /// <summary>Rooms told of: the busiest of this node.</summary>
     public const int RoomsMost = 50;

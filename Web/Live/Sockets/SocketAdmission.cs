@@ -9,7 +9,7 @@ namespace Web.Live.Sockets;
 /// after the other instead of all failing together. What all share is spent by members alone: who has no session spends
 /// what the own address has.
 /// </summary>
-public sealed class Admission(LiveOptions options, TimeProvider time)
+public sealed class SocketAdmission(LiveOptions options, TimeProvider time)
 {
     /// <summary>Handshakes of one address in a second whose session is not known, or not yet.</summary>
     public const int StrangersMost = 200;

@@ -10,7 +10,7 @@ namespace Web.Gatherings;
 /// Reads a roster from the live gathering while it is open, else from the database. Names that the viewer may not see
 /// are left out of their lines (ADR 14); the lines stay.
 /// </summary>
-public sealed class RosterReader(
+public sealed class GatheringRosterReader(
     IGrainFactory grains, AttendanceQueries attendance, GatheringQueries gatherings, NodeQueries nodes, WithheldNames names,
     NotJoinedQueries notJoined) : IFeature
 {
