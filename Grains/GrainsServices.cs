@@ -1,7 +1,5 @@
-using Grains.Filings;
-using Grains.Settings;
-using Grains.Time;
-using Grains.Transfers;
+using Grains.Registry;
+using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
@@ -21,7 +19,7 @@ public static class GrainsServices
             var (days, former) = (provider.GetRequiredService<IOptions<CalendarOptions>>().Value, provider.GetRequiredService<IOptions<TransferOptions>>().Value);
             return OfficialCalendar.With(provider.GetRequiredService<HubCalendar>(), [.. days.Holidays, .. former.Holidays], [.. days.WorkedWeekends, .. former.WorkedWeekends]);
         });
-        services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, Study.ReadingStorage>(Study.ReadingStorage.Name);
+        services.AddKeyedSingleton<Orleans.Storage.IGrainStorage, ReadingStorage>(ReadingStorage.Name);
         services.TryAddSingleton<IFilingPort, FilingInbox>();
         services.AddSections(typeof(GrainsServices).Assembly);
         services.TryAddSingleton<ServerSettings>();

@@ -1,10 +1,7 @@
 using System.Globalization;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Dues;
-using Grains.Funds;
-using Grains.Media;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

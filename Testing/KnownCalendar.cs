@@ -1,4 +1,4 @@
-using Grains.Time;
+using Grains.Core;
 
 namespace Testing;
 

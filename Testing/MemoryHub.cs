@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using Grains.Assessments;
-using Grains.Duties;
 using Grains.Gatherings;
-using Grains.Inbox;
-using Grains.Minutes;
-using Grains.Points;
+using Grains.Notifications;
+using Grains.Organisation;
+using Grains.Supervision;
 using Storage.Journal;
 
 namespace Testing;

@@ -1,5 +1,5 @@
-using Grains.Assessments;
-using Grains.Time;
+using Grains.Core;
+using Grains.Supervision;
 using Storage;
 
 namespace Testing;

@@ -1,4 +1,4 @@
-using Grains.Tables;
+using Grains.Core;
 
 namespace Testing;
 
@@ -7,7 +7,7 @@ public static class OfficeFiles
 {
     /// <param name="start">The beginning of its name, such as <c>02</c>.</param>
     public static string PathOf(string start) =>
-        Directory.GetFiles(Path.Combine(Repository.Root(), "Web.Tests", "Import", "Files"), $"{start}*").Single();
+        Directory.GetFiles(Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files"), $"{start}*").Single();
 
     public static TableFile Open(string start) => TableFile.Open(new MemoryStream(File.ReadAllBytes(PathOf(start))));
 }

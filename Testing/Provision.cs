@@ -1,6 +1,5 @@
-using Grains.Accounts;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Bench.Province;
-using Grains.Time;
+using Grains.Core;
 using Storage;
 
 namespace Bench.Desks;

@@ -1,12 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Grains;
+using Grains.Core;
 using Grains.Dues;
-using Grains.Funds;
 using Grains.Organisation;
-using Grains.Payments;
-using Grains.Rules;
-using Grains.Tables;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using static Testing.DuesScene;

@@ -1,12 +1,11 @@
 using System.Net.Http.Json;
 using System.Text.Json;
+using Grains.Core;
 using Grains.Dues;
-using Grains.Payments;
-using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Silo.Simulate;
 using Storage;
-using Web.Api;
+using Web.Core;
 
 namespace Bench.Dues;
 

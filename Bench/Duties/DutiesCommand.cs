@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Bench.Fanout;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
 using Storage;
 
 namespace Bench.Duties;

@@ -1,6 +1,5 @@
 using Bench.Dues;
-using Grains.Funds;
-using Grains.Payments;
+using Grains.Dues;
 using Silo.Simulate;
 
 namespace Bench.Faults;

@@ -1,15 +1,12 @@
 using System.Buffers;
 using System.Text;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Tables;
-using Grains.Text;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
 using Microsoft.Extensions.Options;
+using Web.Core;
 using Web.Live;
-using Web.Live.Wire;
-using Web.Media;
 
 namespace Bench.Fuzz;
 

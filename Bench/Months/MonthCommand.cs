@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Bench.Fanout;
-using Grains.Months;
 using Grains.Study;
 using Storage;
 

@@ -1,7 +1,6 @@
 using Dapper;
-using Grains.Accounts;
-using Grains.Consultations;
-using Grains.Organisation.Tree;
+using Grains.Cases;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

@@ -3,10 +3,10 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
-using Grains.Settings;
+using Grains.Core;
 using Silo.Commands;
 using Silo.Settings;
-using Web.Api.Views;
+using Web.Core;
 using Web.Live;
 
 namespace Bench.Releases;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Grains.Rules;
+using Grains.Core;
 using SkiaSharp;
 
 namespace Bench.Releases;
@@ -173,7 +173,7 @@ internal sealed partial class Story(List<Player> people, Contract contract)
 
     private async Task PayAsync(Player member, Player finance)
     {
-        var today = new Grains.Time.HubCalendar().DateOf(TimeProvider.System.GetUtcNow());
+        var today = new HubCalendar().DateOf(TimeProvider.System.GetUtcNow());
         var month = new DateOnly(today.Year, today.Month, 1);
         await finance.PostAsync($"/api/books/{Node(0)}", new { requestId = "books", firstMonth = month });
         await finance.PostAsync($"/api/members/{member.Id}/dues/base", new { requestId = "base", income = "monthly", fen = 500_000, since = month });

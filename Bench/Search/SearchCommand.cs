@@ -1,10 +1,8 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Grains;
-using Grains.Chats;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Search;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 

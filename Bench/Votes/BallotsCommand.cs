@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Net.WebSockets;
-using Grains.Votes;
+using Grains.Gatherings;
 using Storage;
 
 namespace Bench.Votes;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
-using Grains.Operators;
+using Grains.Admin;
 using Microsoft.Extensions.Logging.Abstractions;
 using Silo.Commands;
 using Silo.Hosting;

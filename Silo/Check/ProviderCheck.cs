@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Security.Authentication;
-using Grains.Inbox;
-using Grains.Settings;
+using Grains.Core;
+using Grains.Notifications;
 using Microsoft.Extensions.Options;
 using Silo.Settings;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Grains.Accounts;
-using Grains.Rules;
+using Grains.Core;
+using Grains.Organisation;
 using Storage;
 using Storage.Journal;
-using Web.SignIn;
+using Web.Organisation;
 
 namespace Silo.Commands;
 

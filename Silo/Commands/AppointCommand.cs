@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Grains.Offices;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using Grains.Backups;
+using Grains.Admin;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
@@ -63,7 +63,7 @@ internal static class BackupCommand
             await output.WriteLineAsync($"made the key {place}. Keep a copy of it, apart from the backups: without it their secrets are lost");
         }
 
-        var manifest = await Grains.Backups.Backup.WriteAsync(database, file, BackupKey.Read(place), TimeProvider.System, cancellation);
+        var manifest = await Grains.Admin.Backup.WriteAsync(database, file, BackupKey.Read(place), TimeProvider.System, cancellation);
         await output.WriteLineAsync($"wrote {file}, {Megabytes(new FileInfo(file).Length)}: {Contents(manifest)}");
         await MissingAsync(manifest, output);
         return ExitCode.Done;
@@ -76,7 +76,7 @@ internal static class BackupCommand
         RestoreReport report;
         using (options.Postgres is null ? DataOptions.Hold(options.Data) : null)
         {
-            report = await Grains.Backups.Restore.RunAsync(file, options, key, TimeProvider.System, cancellation);
+            report = await Grains.Admin.Restore.RunAsync(file, options, key, TimeProvider.System, cancellation);
         }
 
         if (!File.Exists(own))

@@ -1,14 +1,15 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
 using Grains;
-using Grains.Settings;
+using Grains.Admin;
+using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 using Silo.Check;
 using Silo.Hosting;
 using Silo.Settings;
-using Web.Media;
+using Web.Core;
 
 namespace Silo.Commands;
 
@@ -95,7 +96,7 @@ internal static class CheckCommand
             .AddSingleton<IConfiguration>(new ConfigurationBuilder().AddInMemoryCollection(SettingLayers.Values(settings.Server, saved.Values())).Build())
             .AddHubGrains();
         // It needs the database, and a check sends nothing that it could hold back.
-        services.RemoveAll<Grains.Backups.RestoreHold>();
+        services.RemoveAll<RestoreHold>();
         services.AddSections(typeof(UploadOptions).Assembly);
         services.AddSections(typeof(CheckCommand).Assembly);
         return services.BuildServiceProvider();

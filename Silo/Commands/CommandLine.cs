@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Data.Common;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Settings;
 using Microsoft.Extensions.Options;
 using Silo.Settings;
 using Storage;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Data.Common;
-using Grains.Settings;
+using Grains.Core;
 using Silo.Hosting;
 using Silo.Settings;
 using Storage;

@@ -1,6 +1,6 @@
 using System.CommandLine;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Tables;
 using Silo.Import;
 
 namespace Silo.Commands;

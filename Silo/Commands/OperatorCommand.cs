@@ -1,10 +1,9 @@
 using System.CommandLine;
-using Grains.Accounts;
-using Grains.Backups;
-using Grains.Operators;
-using Grains.Rules;
+using Grains.Admin;
+using Grains.Core;
+using Grains.Organisation;
 using Storage;
-using Web.SignIn;
+using Web.Organisation;
 
 namespace Silo.Commands;
 

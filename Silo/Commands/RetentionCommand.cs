@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Grains.Retention;
+using Grains.Core;
 using Storage;
 
 namespace Silo.Commands;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using Grains.Backups;
-using Grains.Retention;
+using Grains.Admin;
+using Grains.Core;
 using Storage;
 
 namespace Silo.Commands;

@@ -1,10 +1,6 @@
-using Grains.Activities;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Projects;
-using Grains.Rules;
-using Grains.Time;
-using Grains.Volunteering;
+using Grains.Services;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

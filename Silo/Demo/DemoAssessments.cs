@@ -1,11 +1,6 @@
-using Grains.Assessments;
-using Grains.Commands;
-using Grains.Duties;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.SecretaryFiles;
-using Grains.Tasks;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,9 +1,6 @@
-using Grains.Appointments;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rotas;
-using Grains.Time;
-using Grains.Venues;
+using Grains.Services;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

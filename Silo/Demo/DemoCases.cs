@@ -1,8 +1,7 @@
-using Grains.Appeals;
 using Grains.Cases;
-using Grains.Corrections;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
+using Grains.Registry;
 using Storage;
 
 namespace Silo.Demo;

@@ -1,5 +1,4 @@
-using Grains.Chats;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,8 +1,6 @@
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Selections;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,9 +1,6 @@
-using Grains.Commands;
-using Grains.Coverage;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Statistics;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,8 +1,6 @@
-using Grains.Commands;
-using Grains.Development;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Registry;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

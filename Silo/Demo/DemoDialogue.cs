@@ -1,12 +1,8 @@
 using Grains.Cases;
-using Grains.Forum;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Mediations;
 using Grains.Organisation;
-using Grains.Peers;
-using Grains.Rules;
 using Grains.Study;
-using Grains.Suggestions;
 using Storage;
 
 namespace Silo.Demo;

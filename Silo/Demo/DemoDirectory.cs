@@ -1,6 +1,6 @@
-using Grains.Agencies;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
+using Grains.Services;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

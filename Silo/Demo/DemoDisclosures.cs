@@ -1,5 +1,5 @@
 using Grains;
-using Grains.Disclosures;
+using Grains.Cases;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Configuration;

@@ -1,10 +1,6 @@
-using Grains.Commands;
+using Grains.Core;
 using Grains.Dues;
-using Grains.Funds;
 using Grains.Organisation;
-using Grains.Payments;
-using Grains.Rules;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

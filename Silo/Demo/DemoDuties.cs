@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Grains.Commands;
-using Grains.Duties;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Minutes;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

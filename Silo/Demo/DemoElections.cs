@@ -1,11 +1,7 @@
 using System.Text.Json;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Elections;
-using Grains.Evaluations;
 using Grains.Organisation;
-using Grains.Posts;
-using Grains.Rules;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,6 +1,5 @@
-using Grains.Enterprises;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 
 namespace Silo.Demo;
 

@@ -1,4 +1,4 @@
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;

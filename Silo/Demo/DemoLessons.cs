@@ -1,10 +1,6 @@
-using Grains.Commands;
-using Grains.Lessons;
-using Grains.Media;
-using Grains.Months;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Study;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

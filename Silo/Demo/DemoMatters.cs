@@ -1,8 +1,6 @@
-using Grains.Commands;
-using Grains.Consultations;
-using Grains.Corrections;
-using Grains.Declarations;
-using Grains.Rules;
+using Grains.Cases;
+using Grains.Core;
+using Grains.Registry;
 
 namespace Silo.Demo;
 

@@ -1,7 +1,6 @@
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,7 +1,5 @@
-using Grains.Commands;
-using Grains.Months;
+using Grains.Core;
 using Grains.Study;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

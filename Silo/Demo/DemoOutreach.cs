@@ -1,11 +1,7 @@
-using Grains.Commands;
-using Grains.Enterprises;
-using Grains.Instructors;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Pockets;
-using Grains.Rules;
-using Grains.Time;
-using Grains.Transfers;
+using Grains.Registry;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

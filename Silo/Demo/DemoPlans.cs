@@ -1,12 +1,9 @@
 using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Wordprocessing;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Minutes;
 using Grains.Organisation;
-using Grains.Plans;
-using Grains.Rules;
-using Grains.Time;
 using Storage;
 using Storage.Journal;
 

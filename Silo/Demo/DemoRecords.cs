@@ -1,11 +1,6 @@
-using Grains.Bulletins;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Reports;
-using Grains.Results;
-using Grains.Rules;
-using Grains.Statistics;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

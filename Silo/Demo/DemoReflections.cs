@@ -1,7 +1,6 @@
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Grains.Study;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

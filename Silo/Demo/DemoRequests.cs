@@ -1,7 +1,6 @@
 using Grains.Cases;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Grains.Services;
 using Storage;
 

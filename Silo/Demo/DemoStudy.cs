@@ -1,10 +1,7 @@
 using System.Globalization;
-using Grains.Commands;
-using Grains.Media;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Grains.Study;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,11 +1,10 @@
 using System.Security.Cryptography;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;
-using Web.SignIn;
+using Web.Organisation;
 
 namespace Silo.Demo;
 

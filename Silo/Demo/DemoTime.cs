@@ -1,3 +1,5 @@
+using Grains.Core;
+
 namespace Silo.Demo;
 
 /// <summary>A clock that is some days behind: what the demo does by it has been done then.</summary>
@@ -11,7 +13,7 @@ internal sealed class DemoTime : TimeProvider
 
     /// <summary>A service whose commands happen so many days ago.</summary>
     public static T Service<T>(IServiceProvider services, double days) =>
-        ActivatorUtilities.CreateInstance<T>(services, ActivatorUtilities.CreateInstance<Grains.Commands.CommandRunner>(services, Ago(days)));
+        ActivatorUtilities.CreateInstance<T>(services, ActivatorUtilities.CreateInstance<CommandRunner>(services, Ago(days)));
 
     public override DateTimeOffset GetUtcNow() => DateTimeOffset.UtcNow - _behind;
 }

@@ -1,8 +1,6 @@
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
 using Grains.Study;
-using Grains.Time;
-using Grains.Training;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

@@ -1,8 +1,5 @@
-using Grains.Clubs;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.VirtualBranches;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

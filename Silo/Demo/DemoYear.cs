@@ -1,6 +1,5 @@
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Time;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

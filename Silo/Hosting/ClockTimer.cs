@@ -1,4 +1,4 @@
-using Grains.Clock;
+using Grains.Core;
 
 namespace Silo.Hosting;
 

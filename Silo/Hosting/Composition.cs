@@ -1,10 +1,10 @@
 using Grains;
-using Grains.Inbox;
-using Grains.Search;
+using Grains.Gatherings;
+using Grains.Notifications;
 using Silo.Settings;
 using Storage;
+using Web.Admin;
 using Web.Hosting;
-using Web.Operate;
 
 namespace Silo.Hosting;
 

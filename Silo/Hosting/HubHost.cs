@@ -2,8 +2,9 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Security;
 using System.Net.Sockets;
-using Grains.Inbox;
-using Grains.Time;
+using Grains.Core;
+using Grains.Notifications;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
@@ -15,7 +16,7 @@ using Silo.Commands;
 using Silo.Demo;
 using Silo.Settings;
 using Storage;
-using Web.Live.Sockets;
+using Web.Live;
 
 namespace Silo.Hosting;
 
@@ -62,7 +63,7 @@ internal static class HubHost
             throw Taken(settings, fault);
         }
         started = true;
-        app.Services.GetRequiredService<Grains.Accounts.FactorDuty>().IsOff = signIns.Count > 0;
+        app.Services.GetRequiredService<FactorDuty>().IsOff = signIns.Count > 0;
         await PasskeyWarning.CheckAsync(app.Services, settings.Url);
         if (settings.Url is null)
         {

@@ -1,9 +1,9 @@
-using Grains.Rules;
+using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
-using Web.Api;
-using Web.Operate;
+using Web.Admin;
+using Web.Core;
 
 namespace Silo.Hosting;
 

@@ -4,9 +4,9 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Storage.Journal;
-using Web.Disclosures;
-using Web.Live.Node;
-using Web.Telemetry;
+using Web.Cases;
+using Web.Core;
+using Web.Live;
 
 namespace Silo.Hosting;
 

@@ -1,4 +1,4 @@
-using Grains.Accounts;
+using Grains.Organisation;
 
 namespace Silo.Hosting;
 

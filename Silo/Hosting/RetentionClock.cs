@@ -1,4 +1,4 @@
-using Grains.Retention;
+using Grains.Core;
 
 namespace Silo.Hosting;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Grains.Settings;
+using Grains.Core;
 
 namespace Silo.Hosting;
 

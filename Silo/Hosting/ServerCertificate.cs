@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Grains.Operators;
+using Grains.Admin;
 using Silo.Commands;
 
 namespace Silo.Hosting;

@@ -1,4 +1,4 @@
-using Grains.Setup;
+using Grains.Organisation;
 
 namespace Silo.Hosting;
 

@@ -1,4 +1,4 @@
-using Grains.Tables;
+using Grains.Core;
 
 namespace Silo.Import;
 

@@ -1,6 +1,5 @@
-using Grains.Offices;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Storage;
 
 namespace Silo.Import;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Grains.Organisation;
 using Silo.Commands;
-using Web.Import;
+using Web.Core;
 
 namespace Silo.Import;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using Grains.Backups;
+using Grains.Admin;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Tables;
 using Silo.Commands;
 using Storage;
 

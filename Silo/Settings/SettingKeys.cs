@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.RegularExpressions;
 using Grains;
-using Grains.Settings;
+using Grains.Core;
 using Web.Hosting;
 
 namespace Silo.Settings;

@@ -1,4 +1,4 @@
-using Grains.Settings;
+using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Silo.Hosting;
 using Storage;

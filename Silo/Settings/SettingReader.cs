@@ -3,7 +3,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Grains.Settings;
+using Grains.Core;
 using Microsoft.Extensions.Configuration;
 using Silo.Commands;
 

@@ -4,7 +4,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Payments;
+using Grains.Dues;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Fields = System.Collections.Generic.Dictionary<string, string>;

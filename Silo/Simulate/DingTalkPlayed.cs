@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Serialization;
-using Grains.Inbox;
+using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

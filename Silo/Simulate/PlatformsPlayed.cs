@@ -1,5 +1,4 @@
 using Grains.Study;
-using Grains.Study.Platforms;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

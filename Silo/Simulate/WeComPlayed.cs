@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Serialization;
-using Grains.Inbox;
+using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Grains.Inbox;
+using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

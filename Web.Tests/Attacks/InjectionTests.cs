@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Text;
+using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Tests.Matrix;
+using Web.Tests.Supervision;
 using Web.Tests.Support;
 
 namespace Web.Tests.Attacks;

@@ -1,14 +1,13 @@
 using System.Diagnostics;
 using System.Net.WebSockets;
 using Dapper;
-using Grains.Accounts;
-using Grains.Gateways;
+using Grains.Core;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Storage.Postgres;
 using Storage.Sqlite;
-using Web.Live.Connections;
-using Web.Live.Sockets;
+using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

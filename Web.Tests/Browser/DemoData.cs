@@ -1,6 +1,5 @@
 using Silo.Demo;
 using Storage;
-using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

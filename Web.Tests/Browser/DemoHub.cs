@@ -6,7 +6,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Playwright;
 using Silo.Hosting;
-using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

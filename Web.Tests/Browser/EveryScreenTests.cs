@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Web.Core;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
@@ -115,7 +116,7 @@ public sealed class EveryScreenTests(DemoHub hub)
         var answer = await api.PostAsync("/api/gatherings", new APIRequestContextOptions
         {
             DataObject = new { id = Planned, node, subtree = true, type = "branchMeeting", topic = "Next year", opensAt, place = "二楼活动室", agenda = new[] { new { title = "讨论工作计划" } } },
-            Headers = new Dictionary<string, string> { [Web.Security.OwnOrigin.Header] = "1" },
+            Headers = new Dictionary<string, string> { [OwnOrigin.Header] = "1" },
         });
         Assert.True(answer.Ok, await answer.TextAsync());
     }

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Web.Exports;
-using Web.Tests.Commands;
+using Web.Core;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
@@ -42,7 +41,7 @@ public sealed partial class FirstDayTests : IAsyncLifetime
         await secretary.At("not-set-up").WaitForAsync();
 
         await NameAsync(secretary, link, "青禾党支部");
-        await ImportAsync(secretary, Path.Combine(Repository.Root(), "Web.Tests", "Import", "Files", "02-roster-branch-list.xlsx"));
+        await ImportAsync(secretary, Path.Combine(Repository.Root(), "Web.Tests", "Core", "Import", "Files", "02-roster-branch-list.xlsx"));
         // This roster names no secretary.
         await PressAsync(secretary.At("setup-candidate").Filter(new LocatorFilterOptions { HasText = "林望舒" }));
         await SignInAsync(secretary, people: "3");

@@ -1,13 +1,11 @@
 using System.Text.RegularExpressions;
-using Grains.Development;
-using Grains.Offices;
+using Grains.Core;
+using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
-using Grains.Votes;
+using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
-using Web.SignIn;
+using Web.Organisation;
 using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 

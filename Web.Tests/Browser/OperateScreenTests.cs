@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Grains.Accounts;
+using Grains.Organisation;
 using Microsoft.Playwright;
 using Silo.Commands;
 using Web.Tests.Support;

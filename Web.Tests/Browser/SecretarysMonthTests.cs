@@ -1,11 +1,8 @@
 using System.Net;
-using Grains.Duties;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Ledgers;
 using Grains.Organisation;
-using Grains.Reports;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Storage;

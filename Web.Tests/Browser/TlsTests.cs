@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
-using Web.Tests.Commands;
+using Web.Core;
+using Web.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
@@ -54,7 +55,7 @@ public sealed class ProxyTests(ProxiedHub hub) : IClassFixture<ProxiedHub>
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, "/api/declarations/status")
         {
-            Content = Support.HubCaller.Json("""{"receipt":""}"""), Headers = { { "X-Forwarded-For", claimed }, { Security.OwnOrigin.Header, "1" } },
+            Content = HubCaller.Json("""{"receipt":""}"""), Headers = { { "X-Forwarded-For", claimed }, { OwnOrigin.Header, "1" } },
         };
         using var answer = await client.SendAsync(request);
         return answer.StatusCode;

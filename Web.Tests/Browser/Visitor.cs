@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Bench.Pictures;
 using Microsoft.Playwright;
-using Web.Security;
+using Web.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Browser;

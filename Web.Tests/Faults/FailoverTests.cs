@@ -3,8 +3,6 @@ using System.Text.Json;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
 using Web.Live;
-using Web.Live.Node;
-using Web.Live.Rooms;
 using Web.Tests.Live;
 
 namespace Web.Tests.Faults;

@@ -1,5 +1,5 @@
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Rules;
 
 namespace Web.Tests.Faults;
 

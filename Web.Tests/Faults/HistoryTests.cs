@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Gatherings;
 
 namespace Web.Tests.Faults;
@@ -35,7 +36,7 @@ public sealed class HistoryTests
             var history = new History();
             foreach (var (id, seq, rule) in answers)
             {
-                history.Answer(history.Ask("m-1", id, "t"), new RoomAnswer(rule is null ? null : new Grains.Rules.Refusal(rule, "", ""), seq));
+                history.Answer(history.Ask("m-1", id, "t"), new RoomAnswer(rule is null ? null : new Refusal(rule, "", ""), seq));
             }
 
             return history;

@@ -1,7 +1,6 @@
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Points;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Storage.Journal;

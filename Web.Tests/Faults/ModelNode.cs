@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Live.Node;
-using Web.Live.Rooms;
+using Web.Live;
 using Web.Tests.Live;
 
 namespace Web.Tests.Faults;

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live.Connections;
+using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Faults;

@@ -4,10 +4,7 @@ using System.Net.WebSockets;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
+using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;
 

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Net.Sockets;
-using Grains.Audit;
-using Grains.Backups;
-using Grains.Filings;
+using Grains.Admin;
+using Grains.Dues;
 using Grains.Gatherings;
-using Grains.Inbox;
-using Grains.Payments;
-using Grains.Study.Platforms;
+using Grains.Notifications;
+using Grains.Registry;
+using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Silo.Commands;
@@ -14,7 +13,6 @@ using Silo.Simulate;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;
-using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Faults;
@@ -106,7 +104,7 @@ public sealed class RestoreTests(HubServer hub) : IClassFixture<HubServer>
         Assert.False(door.Pending());
         Assert.Empty(phones.Calls);
 
-        using var system = await copy.OperatorAsync(Grains.Operators.Duty.System);
+        using var system = await copy.OperatorAsync(Duty.System);
         (await system.PostAsync("/api/admin/backups/confirm")).Expect(HttpStatusCode.NoContent);
         await Get<Dispatcher>().Round(copy.GrainFactory);
         Assert.Empty(phones.Calls);

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live.Connections;
-using Web.Live.Rooms;
+using Web.Live;
 using Web.Tests.Live;
 using Web.Tests.Support;
 
@@ -90,13 +90,13 @@ public sealed class WireTests : IAsyncLifetime
 
         // The kernel takes some megabytes for a loopback socket before a write is stuck.
         var live = Assert.Single(_server.Services.GetRequiredService<HubConnections>().Of(Tenant.Member.Id));
-        var text = new string('议', Grains.Gatherings.RoomLimits.DecisionCodePoints);
+        var text = new string('议', RoomLimits.DecisionCodePoints);
         var (clock, free) = (Stopwatch.StartNew(), TimeSpan.Zero);
         for (var i = 0; !cut.Task.IsCompleted; i++)
         {
             Assert.InRange(clock.Elapsed, TimeSpan.Zero, Patience * 3);
             free = live.IsBusy ? free : clock.Elapsed;
-            var answers = await _server.SubmitAsync(gathering, [.. Enumerable.Range(0, Batch).Select(n => new Grains.Gatherings.Decide(officer, $"d-{i}-{n}", text))]);
+            var answers = await _server.SubmitAsync(gathering, [.. Enumerable.Range(0, Batch).Select(n => new Decide(officer, $"d-{i}-{n}", text))]);
             await reader.FollowToAsync(answers[^1].Seq);
         }
 

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
 using Storage.Journal;
-using Web.Live.Node;
-using Web.Live.Wire;
+using Web.Live;
 using Web.Tests.Live;
 
 namespace Web.Tests.Faults;

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
-using Web.Live.Sockets;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

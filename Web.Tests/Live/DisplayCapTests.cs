@@ -1,7 +1,5 @@
 using Grains.Gatherings;
 using Web.Live;
-using Web.Live.Node;
-using Web.Live.Rooms;
 
 namespace Web.Tests.Live;
 

@@ -1,22 +1,12 @@
 using System.Text;
 using System.Text.Json;
 using System.Threading.Channels;
-using Grains.Branches;
-using Grains.Gateways;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Members;
-using Grains.Minutes;
-using Grains.Operations;
-using Grains.Points;
-using Grains.Rules;
+using Grains.Organisation;
 using Grains.Study;
-using Grains.Votes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Web.Live;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
 
 namespace Web.Tests.Live;
 

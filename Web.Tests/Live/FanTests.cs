@@ -1,9 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
 using Web.Live;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
 
 namespace Web.Tests.Live;
 

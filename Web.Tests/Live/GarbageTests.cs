@@ -2,11 +2,8 @@ using System.Diagnostics.Metrics;
 using System.Threading.Tasks.Sources;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
-using Web.Telemetry;
+using Web.Core;
+using Web.Live;
 
 namespace Web.Tests.Live;
 

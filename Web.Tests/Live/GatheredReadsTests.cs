@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Storage.Queries;
 using Web.Live;
-using Web.Live.Connections;
 
 namespace Web.Tests.Live;
 

@@ -2,18 +2,15 @@ using System.Buffers;
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
-using Grains.Branches;
-using Grains.Consultations;
-using Grains.Gateways;
+using Grains.Cases;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Points;
-using Grains.Rules;
+using Grains.Organisation;
 using Grains.Study;
-using Web.Api;
-using Web.Halls;
+using Web.Core;
+using Web.Gatherings;
 using Web.Live;
-using Web.Live.Rooms;
-using Web.Live.Wire;
+using Web.Organisation;
 
 namespace Web.Tests.Live;
 
@@ -206,7 +203,7 @@ public sealed class GoldenTests
             if (answer == typeof(Answer) || (answer is { IsGenericType: true } && answer.GetGenericTypeDefinition() == typeof(Answer<>)))
             {
                 yield return answer.IsGenericType ? answer.GetGenericArguments()[0] : typeof(string);
-                foreach (var taken in method.GetParameters().Where(static p => p.ParameterType != typeof(SignIn.Acting) && p.ParameterType.GetMethod("<Clone>$") is not null))
+                foreach (var taken in method.GetParameters().Where(static p => p.ParameterType != typeof(Acting) && p.ParameterType.GetMethod("<Clone>$") is not null))
                 {
                     yield return taken.ParameterType;
                 }
@@ -227,7 +224,7 @@ public sealed class GoldenTests
         {
             type = Nullable.GetUnderlyingType(type) ?? type.GetElementType() ?? type;
             // Who calls is read from the session, and services are the hub's own.
-            if (type == typeof(Grains.Rules.Actor) || type.IsAssignableTo(typeof(Grains.Commands.IFeature)) || (type.IsInterface && !type.IsGenericType))
+            if (type == typeof(Actor) || type.IsAssignableTo(typeof(IFeature)) || (type.IsInterface && !type.IsGenericType))
             {
                 continue;
             }

@@ -1,7 +1,5 @@
 using System.Text.Json;
-using Web.Live.Connections;
-using Web.Live.Rooms;
-using Web.Live.Wire;
+using Web.Live;
 
 namespace Web.Tests.Live;
 

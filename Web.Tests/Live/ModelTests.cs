@@ -1,8 +1,6 @@
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Rules;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Wire;
+using Web.Live;
 using Web.Tests.Faults;
 using Web.Tests.Support;
 

@@ -1,9 +1,7 @@
-using Grains.Branches;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Web.Live;
-using Web.Live.Connections;
-using Web.Live.Node;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

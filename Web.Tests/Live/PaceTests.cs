@@ -1,5 +1,4 @@
-using Web.Live.Connections;
-using Web.Live.Rooms;
+using Web.Live;
 
 namespace Web.Tests.Live;
 

@@ -1,8 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
+using Web.Live;
 
 namespace Web.Tests.Live;
 
@@ -223,7 +221,7 @@ public sealed class RelayTests : IDisposable
         var stuck = Someone.Connection(outlet, _clock);
         connections.Add(stuck);
         outlet.Hold();
-        stuck.TryWrite(Web.Live.Wire.Events.Bye(Web.Live.Wire.ByeCode.Slow, 1), 0);
+        stuck.TryWrite(Events.Bye(ByeCode.Slow, 1), 0);
 
         _clock.Advance(TimeSpan.FromMilliseconds(HubConnections.StuckMilliseconds - 1));
         connections.Sweep();

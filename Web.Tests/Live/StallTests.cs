@@ -1,8 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
-using Web.Live.Connections;
-using Web.Live.Sockets;
+using Web.Live;
 
 namespace Web.Tests.Live;
 

@@ -1,9 +1,8 @@
 using System.Threading.Channels;
-using Grains.Members;
-using Grains.Points;
-using Grains.Time;
+using Grains.Core;
+using Grains.Organisation;
 using Microsoft.Extensions.Logging.Abstractions;
-using Web.Live.Node;
+using Web.Live;
 
 namespace Web.Tests.Live;
 

@@ -3,8 +3,6 @@ using System.Net.Sockets;
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Live;
-using Web.Live.Sockets;
-using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Live;

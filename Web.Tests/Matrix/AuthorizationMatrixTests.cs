@@ -1,13 +1,13 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using Grains.Accounts;
-using Grains.Operators;
+using Grains.Admin;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Silo.Hosting;
 using Web.Live;
+using Web.Organisation;
 using Web.Tests.Support;
-using Web.Tokens;
 
 namespace Web.Tests.Matrix;
 

@@ -1,9 +1,7 @@
-using Grains.Commands;
-using Grains.Funds;
-using Grains.Rules;
-using Grains.Time;
+using Grains.Core;
+using Grains.Dues;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Live.Connections;
+using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;

@@ -1,3 +1,12 @@
+using Grains.Gatherings;
+using Grains.Organisation;
+using Web.Tests.Cases;
+using Web.Tests.Elections;
+using Web.Tests.Gatherings;
+using Web.Tests.Organisation;
+using Web.Tests.Services;
+using Web.Tests.Study;
+using Web.Tests.Supervision;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix;
@@ -21,7 +30,7 @@ public static class Rehearsals
         var target = AssessmentScene.Target(path) ?? OrganisationScene.Target(path) ?? ElectionScene.Target(path) ?? scene.Cases.Target(path) ?? scene.Talk.Target(path) ?? scene.Lessons.Target(path) ?? scene.Records.Target(path) ?? scene.Votes.Target(path)
             ?? ContactScene.Target(path) ?? path switch
         {
-            "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : Grains.Accounts.SessionToken.IdOf(token), StringComparison.Ordinal),
+            "/api/me/sessions/{id}" => path.Replace("{id}", token is null ? "none" : SessionToken.IdOf(token), StringComparison.Ordinal),
             "/api/nodes/{id}/meeting-preview" => $"/api/nodes/{Tenant.Branch}/meeting-preview?type=flash",
             "/api/nodes/{id}/counts/names" => $"/api/nodes/{Tenant.Branch}/counts/names?category=full&relation=registered",
             _ when path.StartsWith("/api/censuses/", StringComparison.Ordinal) => path.Replace("{id}", scene.Census, StringComparison.Ordinal),
@@ -45,7 +54,7 @@ public static class Rehearsals
             _ when path.StartsWith("/api/members/", StringComparison.Ordinal) => path.Replace("{id}", Tenant.Activist.Id, StringComparison.Ordinal),
             _ when path.StartsWith("/api/declarations/", StringComparison.Ordinal) => path.Replace("{id}", scene.Declaration, StringComparison.Ordinal),
             _ when path.Contains("/corrections/", StringComparison.Ordinal) => path.Replace("{id}", scene.Correction, StringComparison.Ordinal),
-            _ when path.StartsWith("/api/chats/", StringComparison.Ordinal) => path.Replace("{id}", Grains.Chats.Chat.IdOf(Tenant.Branch), StringComparison.Ordinal),
+            _ when path.StartsWith("/api/chats/", StringComparison.Ordinal) => path.Replace("{id}", Chat.IdOf(Tenant.Branch), StringComparison.Ordinal),
             "/api/find/{id}" => $"/api/find/{Tenant.Elsewhere}",
             "/api/{**unknown}" => "/api/no/such/route",
             "/{**page}" => "/points",

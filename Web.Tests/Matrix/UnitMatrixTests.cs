@@ -1,8 +1,6 @@
-using Grains.Offices;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Rules;
-using Grains.Transfers;
+using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
 

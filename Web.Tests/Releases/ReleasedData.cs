@@ -1,12 +1,11 @@
 using System.Text.Json.Nodes;
 using Bench.Releases;
 using Dapper;
-using Grains.Minutes;
-using Grains.Retention;
+using Grains.Core;
+using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Storage.Backups;
-using Web.Tests.Commands;
 using Web.Tests.Support;
 
 namespace Web.Tests.Releases;

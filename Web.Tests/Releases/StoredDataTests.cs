@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Bench.Releases;
 using Storage;
-using Web.Tests.Commands;
+using Web.Tests.Support;
 
 namespace Web.Tests.Releases;
 

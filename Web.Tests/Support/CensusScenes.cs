@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Grains.Censuses;
 using Grains.Organisation;
+using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Web.Tests.Support;

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using Grains;
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging;
 using Silo.Hosting;
 using Storage;
 using Web.Hosting;
-using Web.Live.Sockets;
+using Web.Live;
 
 namespace Web.Tests.Support;
 

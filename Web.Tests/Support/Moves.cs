@@ -1,8 +1,7 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Grains.Cards;
-using Grains.Time;
-using Grains.Transfers;
+using Grains.Core;
+using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Web.Tests.Support;

@@ -1,7 +1,7 @@
-using Grains.Accounts;
-using Grains.Operators;
+using Grains.Admin;
+using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
-using Web.SignIn;
+using Web.Organisation;
 
 namespace Web.Tests.Support;
 

@@ -1,10 +1,11 @@
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
-using Web.SignIn;
+using Web.Organisation;
+using Web.Tests.Organisation;
 
 namespace Web.Tests.Support;
 
-/// <summary>Tests sign in hundreds of times. The slow hash has tests of its own in <see cref="Api.PasswordsTests"/>.</summary>
+/// <summary>Tests sign in hundreds of times. The slow hash has tests of its own in <see cref="PasswordsTests"/>.</summary>
 internal static class QuickHash
 {
     private const int Iterations = 1_000;

@@ -1,7 +1,7 @@
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.DependencyInjection;
-using Web.SignIn;
+using Web.Organisation;
 
 namespace Web.Tests.Support;
 

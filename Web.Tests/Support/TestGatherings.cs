@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Net;
 using System.Security.Cryptography;
+using Grains.Gatherings;
 
 namespace Web.Tests.Support;
 
@@ -21,7 +22,7 @@ public static class TestGatherings
     public static async Task<string> CloseAsync(this HubServer hub, string topic = "测试结束")
     {
         var id = await hub.OpenAsync(topic);
-        await hub.SubmitAsync(id, new Grains.Gatherings.Close(await hub.ActorAsync(Tenant.Officer)));
+        await hub.SubmitAsync(id, new Close(await hub.ActorAsync(Tenant.Officer)));
         return id;
     }
 

@@ -1,8 +1,7 @@
-using Grains.Branches;
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Grains.Rules;
-using Grains.VirtualBranches;
+using Grains.Core;
+using Grains.Organisation;
 
 namespace Web.Tests.Support;
 

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Storage;
 using Web.Hosting;
-using Web.Live.Sockets;
+using Web.Live;
 
 namespace Web.Tests.Support;
 

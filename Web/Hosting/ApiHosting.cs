@@ -1,10 +1,9 @@
 using System.Reflection;
-using Grains.Rules;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Api;
-using Web.Live.Wire;
+using Web.Core;
+using Web.Live;
 
 namespace Web.Hosting;
 

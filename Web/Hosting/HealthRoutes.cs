@@ -3,8 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage;
-using Web.Api;
-using Web.Api.Views;
+using Web.Core;
 
 namespace Web.Hosting;
 

@@ -1,5 +1,3 @@
-using Grains.Settings;
-using Grains.Time;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
@@ -13,16 +11,10 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Web.Admin;
-using Web.Api;
-using Web.Contact;
-using Web.Disclosures;
+using Web.Cases;
+using Web.Core;
 using Web.Live;
-using Web.Live.Sockets;
-using Web.Operate;
-using Web.Security;
-using Web.SignIn;
-using Web.Tokens;
-using Web.VirtualBranches;
+using Web.Organisation;
 
 namespace Web.Hosting;
 

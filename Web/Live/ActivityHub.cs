@@ -1,17 +1,10 @@
 using System.Text.Json;
-using Grains.Branches;
 using Grains.Gatherings;
-using Grains.Rules;
+using Grains.Notifications;
+using Grains.Organisation;
 using Grains.Study;
-using Grains.Time;
-using Grains.VirtualBranches;
-using Grains.Votes;
 using Microsoft.AspNetCore.SignalR;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Wire;
-using Web.Media;
+using Web.Core;
 using Web.Study;
 
 namespace Web.Live;
@@ -22,7 +15,7 @@ namespace Web.Live;
 /// </summary>
 public sealed class ActivityHub(
     HubConnections connections, RelayDirectory relays, ActorReader actors, LiveBoard board, BranchWatches branches, ILiveGrains grains, PictureGate pictures, LiveMeter meter, ReadingReports reading, ReflectionWatches reflections,
-    Grains.Inbox.InboxService inbox, TimeProvider time)
+    InboxService inbox, TimeProvider time)
     : Hub
 {
     /// <summary>Entries that one Replay answers.</summary>

@@ -1,9 +1,5 @@
-using Grains.Rules;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Wire;
 
 namespace Web.Live;
 

@@ -1,5 +1,3 @@
-using Grains.Settings;
-
 namespace Web.Live;
 
 /// <summary>Settings of the live path. Limits that a client must hold to are constants beside the code that enforces them.</summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json.Serialization;
-using Grains.Time;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -10,13 +9,8 @@ using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
-using Web.Live.Wire;
-using Web.SignIn;
-using Web.Telemetry;
+using Web.Core;
+using Web.Organisation;
 
 namespace Web.Live;
 

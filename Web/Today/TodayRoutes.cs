@@ -1,20 +1,15 @@
-using Grains;
-using Grains.Censuses;
 using Grains.Dues;
-using Grains.Members;
-using Grains.Rules;
+using Grains.Organisation;
+using Grains.Registry;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Api;
-using Web.Chats;
-using Web.Consultations;
-using Web.Members;
-using Web.Offices;
+using Web.Cases;
+using Web.Core;
+using Web.Gatherings;
 using Web.Organisation;
-using Web.SignIn;
-using Web.Transfers;
+using Web.Registry;
 
 namespace Web.Today;
 

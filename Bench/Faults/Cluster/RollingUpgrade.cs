@@ -1,4 +1,4 @@
-using Grains.Backups;
+using Grains.Admin;
 using Storage;
 
 namespace Bench.Faults.Cluster;

@@ -1,12 +1,9 @@
-using Grains.Commands;
-using Grains.Enterprises;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Tests.Relations;
-using Grains.Tests.Storage;
+using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 public sealed class SqliteImportRaceTests(SqliteGrains hub) : ImportRaceSuite(hub), IClassFixture<SqliteGrains>;
 

@@ -1,11 +1,9 @@
 using System.Diagnostics;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Tests.Relations;
-using Grains.Tests.Storage;
+using Grains.Tests.Support;
 using Xunit.Abstractions;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 public sealed class SqliteProvinceTreeTests(SqliteGrains hub, ITestOutputHelper output) : ProvinceTreeSuite(hub, output), IClassFixture<SqliteGrains>;
 

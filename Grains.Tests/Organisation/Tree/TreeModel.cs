@@ -1,7 +1,6 @@
 using Grains.Organisation;
-using Grains.Organisation.Tree;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 /// <summary>The tree as plain dictionaries: what a change should come to, said as simply as can be.</summary>
 internal sealed class TreeModel

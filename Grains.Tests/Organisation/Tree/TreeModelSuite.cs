@@ -1,13 +1,11 @@
 using Dapper;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Rules;
-using Grains.Tests.Relations;
+using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 public sealed class SqliteTreeModelTests(SqliteGrains hub) : TreeModelSuite(hub, 400), IClassFixture<SqliteGrains>;
 

@@ -1,13 +1,10 @@
-using Grains.Enterprises;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Rules;
-using Grains.Tests.Relations;
-using Grains.Tests.Storage;
+using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 /// <summary>A command of the tree or of the registry, and the node or enterprise that it is about.</summary>
 /// <param name="By">Null: the officer of the scene.</param>

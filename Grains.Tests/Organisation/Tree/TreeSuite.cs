@@ -1,14 +1,11 @@
 using Dapper;
-using Grains.Commands;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Organisation.Tree;
-using Grains.Rules;
-using Grains.Tests.Relations;
-using Grains.Tests.Storage;
+using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Journal;
 
-namespace Grains.Tests.Organisation.Tree;
+namespace Grains.Tests.Organisation;
 
 public sealed class SqliteTreeTests(SqliteGrains hub) : TreeSuite(hub), IClassFixture<SqliteGrains>;
 

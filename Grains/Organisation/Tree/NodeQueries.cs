@@ -1,9 +1,8 @@
 using Dapper;
-using Grains.Rules;
 using Storage;
 using Storage.Queries;
 
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>Members of one category and relation: on the node's own roster, and with all below.</summary>
 [method: ExplicitConstructor]

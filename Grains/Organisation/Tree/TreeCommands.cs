@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
-using Grains.Rules;
 
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>A new node below <paramref name="Parent"/>.</summary>
 /// <param name="Enterprise">The enterprise that it is founded for, and that it covers from then on.</param>

@@ -3,7 +3,7 @@ using Dapper;
 using Storage;
 using Storage.Queries;
 
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>A member and the node on whose roster they stood, under the name it had; <paramref name="Path"/> is where the node stands today.</summary>
 [method: ExplicitConstructor]

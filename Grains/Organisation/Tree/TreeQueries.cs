@@ -1,10 +1,9 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Rules;
 using Storage;
 using Storage.Queries;
 
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>A running node of the tree.</summary>
 /// <param name="Members">On its own roster.</param>

@@ -1,7 +1,4 @@
-using Grains.Rules;
-using Grains.Text;
-
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>What the tree allows: who may change it, what stands below what, how deep. Pure.</summary>
 public static class TreeRules

@@ -1,10 +1,8 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Rules;
-using Grains.Text;
 using Storage;
 
-namespace Grains.Organisation.Tree;
+namespace Grains.Organisation;
 
 /// <summary>What a change of the node carries with it.</summary>
 /// <param name="Nodes">Running nodes of the subtree, the node included; <paramref name="Members"/>: members on their rosters.</param>

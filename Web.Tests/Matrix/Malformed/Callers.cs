@@ -1,8 +1,7 @@
-using Grains.Funds;
-using Grains.Operators;
+using Grains.Admin;
+using Grains.Core;
+using Grains.Dues;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
 

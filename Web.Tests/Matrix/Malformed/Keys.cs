@@ -1,14 +1,12 @@
-using Grains.Accounts;
-using Grains.Operators;
+using Grains.Admin;
+using Grains.Core;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Setup;
 using Storage;
 using Web.Cases;
-using Web.Disclosures;
-using Web.Setup;
-using Web.SignIn;
-using Web.Tests.Invites;
+using Web.Organisation;
+using Web.Tests.Organisation;
+using Web.Tests.Services;
+using Web.Tests.Supervision;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;

@@ -1,10 +1,8 @@
+using Grains.Core;
 using Grains.Dues;
-using Grains.Media;
 using Grains.Organisation;
-using Grains.Rules;
-using Grains.Time;
 using Storage;
-using Web.Tests.Invites;
+using Web.Tests.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;

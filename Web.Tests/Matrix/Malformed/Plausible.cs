@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Grains.Time;
+using Grains.Core;
+using Web.Tests.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;
 
@@ -54,7 +55,7 @@ internal sealed record Spoil(string[] Place, string Text, bool IsEdge)
     {
         var own = (Operation.IsInAddress(place[0]) ? InAddress(place[0], schema) : InJson(place[^1], schema).Append("null"))
             .Select(text => new Spoil(place, text, schema.Kind is not ("string" or "enum" or "boolean") || place[^1] == Item));
-        var fields = schema.Node["additionalProperties"] is null ? schema.Fields : [Support.Tenant.Member.Id];
+        var fields = schema.Node["additionalProperties"] is null ? schema.Fields : [Tenant.Member.Id];
         return own.Concat(schema.Kind == "array"
             ? Within([.. place, Item], schema.Item)
             : fields.SelectMany(name => Within([.. place, name], schema.Field(name)!)));

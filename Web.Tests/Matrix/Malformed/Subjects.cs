@@ -1,11 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Selections;
+using Grains.Core;
 using Grains.Services;
 using Grains.Study;
-using Grains.Time;
+using Grains.Supervision;
 using Storage;
-using Web.Tests.Invites;
+using Web.Tests.Cases;
+using Web.Tests.Gatherings;
+using Web.Tests.Organisation;
+using Web.Tests.Supervision;
 using Web.Tests.Support;
 
 namespace Web.Tests.Matrix.Malformed;

@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using Grains.Organisation;
-using Grains.Rules;
 using Storage.Queries;
 
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>
 /// Standings of connected members, believed for <see cref="LiveOptions.ActorTrust"/> and read once for all of a

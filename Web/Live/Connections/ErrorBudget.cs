@@ -1,4 +1,4 @@
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>Counts what one client does wrong, and how much it sends at all, in windows of five seconds.</summary>
 public sealed class ErrorBudget(TimeProvider time)

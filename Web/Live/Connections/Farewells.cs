@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
-using Web.Live.Wire;
 
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>When a client that is sent away may return: spread at random, so that thousands do not come back at once.</summary>
 public static class Farewells

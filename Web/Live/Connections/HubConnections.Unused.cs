@@ -1,4 +1,4 @@
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>
 /// What SignalR's manager offers and this hub does not use: broadcasts, groups and users. They would wait for their

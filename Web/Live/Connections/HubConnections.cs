@@ -3,13 +3,9 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
-using Web.Live.Node;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
-using Web.Live.Wire;
-using Web.SignIn;
+using Web.Organisation;
 
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>
 /// All connections of this node, by connection and by member; what is personal goes straight to a member's own.

@@ -1,8 +1,4 @@
-using Grains.Rules;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
-
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>
 /// One client's connection: who it is, where it sits, and whether a write is under way. Never more than one write of

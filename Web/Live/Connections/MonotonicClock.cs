@@ -1,4 +1,4 @@
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>Milliseconds that only go forward: pacing and patience do not follow a clock that is set.</summary>
 public static class MonotonicClock

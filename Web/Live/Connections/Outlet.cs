@@ -1,9 +1,7 @@
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
 
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>The way out to one client. What is encoded already goes past SignalR.</summary>
 public abstract class Outlet

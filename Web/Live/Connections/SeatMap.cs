@@ -1,6 +1,4 @@
-using Web.Live.Rooms;
-
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>The rooms of one connection: almost always one, so an array is searched. Thread-safe.</summary>
 public sealed class SeatMap

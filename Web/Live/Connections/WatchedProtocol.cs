@@ -3,9 +3,8 @@ using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.AspNetCore.SignalR.Protocol;
-using Web.Live.Wire;
 
-namespace Web.Live.Connections;
+namespace Web.Live;
 
 /// <summary>
 /// SignalR's protocol on one connection, watched on both ways: what comes in is counted (a call that cannot be bound

@@ -1,13 +1,8 @@
 using System.Collections.Concurrent;
-using Grains.Branches;
-using Grains.Gateways;
 using Grains.Organisation;
-using Grains.Rules;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
-using Web.Live.Wire;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// Branch pages that are open on this node: one lease per branch, however many watch. A lost word is made good by the

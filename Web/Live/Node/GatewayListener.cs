@@ -1,9 +1,4 @@
-using Grains.Gateways;
-using Web.Live.Connections;
-using Web.Live.Sockets;
-using Web.Live.Wire;
-
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// What grains tell this node: points for a member, news of a gathering, sessions that ended. Each is carried to the

@@ -1,12 +1,8 @@
-using Grains.Gateways;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
-using Web.Live.Rooms;
-using Web.Live.Sockets;
 using Web.Study;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// This web node among the others: keeps its lease with the directory, and does everything that is done now and then.

@@ -1,12 +1,8 @@
 using System.Data.Common;
 using Grains.Gatherings;
-using Grains.Rules;
 using Storage.Queries;
-using Web.Live.Connections;
-using Web.Live.Rooms;
-using Web.Live.Wire;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// The gatherings that run, for those who come in. Read once for everyone who asks within a second, so that thousands

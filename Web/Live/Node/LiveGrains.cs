@@ -1,13 +1,8 @@
-using Grains;
-using Grains.Branches;
-using Grains.Chats;
-using Grains.Gateways;
 using Grains.Gatherings;
-using Grains.Members;
-using Grains.Operations;
+using Grains.Organisation;
 using Grains.Study;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>The grains that the live path talks to.</summary>
 public interface ILiveGrains

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>What the live path tells of itself: figures only, nothing about persons or texts.</summary>
 public sealed class LiveMeter : IDisposable

@@ -1,8 +1,6 @@
 using Grains.Gatherings;
-using Grains.Rules;
-using Web.Live.Wire;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>Whom a gathering concerns: those its roster would name, and the officers of its node or above. The same rule freezes the roster.</summary>
 public static class NewsScope

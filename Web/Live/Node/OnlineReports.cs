@@ -1,9 +1,7 @@
 using System.Runtime.InteropServices;
-using Grains.Rules;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// Tells each node which of its members are connected here, those of its subtree and those who belong beside their home roster: at most once a second where something

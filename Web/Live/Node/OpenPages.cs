@@ -1,8 +1,4 @@
-using Grains.Gateways;
-using Web.Live.Connections;
-using Web.Live.Wire;
-
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// Pages of places, slots, claims and marks that are open on this node, whoever has them open. A notice holds a kind and

@@ -1,10 +1,8 @@
-using Grains.Accounts;
+using Grains.Organisation;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
-using Web.Live.Wire;
-using Web.SignIn;
+using Web.Organisation;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// Closes connections whose sign-in session ended: at once where the word of it arrives, else at the next comparison

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using Grains.Time;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>Tells a member's grain that the member is here, once a day and node. What fails is told at the next connection.</summary>
 public sealed partial class Visits(ILiveGrains grains, HubCalendar calendar, TimeProvider time, ILogger<Visits> logger) : IDisposable

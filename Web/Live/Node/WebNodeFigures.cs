@@ -1,11 +1,8 @@
-using Grains.Chats;
-using Grains.Operations;
-using Grains.Time;
+using Grains.Gatherings;
 using Storage.Journal;
-using Web.Live.Rooms;
-using Web.Telemetry;
+using Web.Core;
 
-namespace Web.Live.Node;
+namespace Web.Live;
 
 /// <summary>
 /// Tells the operators' page once a second how this node does. What cannot be told is told a second later: a page with

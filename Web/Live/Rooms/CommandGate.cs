@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using Grains.Gatherings;
-using Grains.Rules;
 using Microsoft.Extensions.Logging;
-using Web.Live.Node;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// Brings commands to one gathering, or to the thread below an item: one batch in flight, the next gathers meanwhile, so that a burst costs few calls

@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// What a large room is spared live: more messages than anybody reads. What is left out is in the log like everything

@@ -1,10 +1,8 @@
 using System.Buffers;
 using System.Text.Json;
 using Grains.Gatherings;
-using Web.Live.Sockets;
-using Web.Live.Wire;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>A frame, the position it leads to, and its size.</summary>
 /// <param name="Own">Who gets a frame of their own, because this one lacks what they wrote or what is theirs alone to know.</param>

@@ -1,8 +1,6 @@
-using Web.Live.Connections;
-using Web.Live.Wire;
 using Grains.Gatherings;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>Reads of the log: what was lost on the way, and what those who come back missed. Each is made once for all who wait.</summary>
 public sealed partial class GatheringRelay

@@ -1,13 +1,7 @@
-using Grains.Chats;
-using Grains.Gateways;
 using Grains.Gatherings;
-using Grains.Rules;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Wire;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// One live gathering on this node: listens to the grain, keeps the room, runs the fan. A lost frame shows at the next

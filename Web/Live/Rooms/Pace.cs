@@ -1,6 +1,4 @@
-using Web.Live.Connections;
-
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// How often the rooms of this node are told something. While the node has time to spare, every message goes out at once.

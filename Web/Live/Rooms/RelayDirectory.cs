@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using Grains.Study;
 using Microsoft.Extensions.Logging;
-using Web.Live.Connections;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// The relays and command gates of this node, by gathering. A relay starts with the first who comes and ends when

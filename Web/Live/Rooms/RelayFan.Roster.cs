@@ -1,6 +1,4 @@
-using Web.Live.Sockets;
-
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>Roster changes for the officers who watch: rare, few readers, at most once a second.</summary>
 public sealed partial class RelayFan
@@ -36,7 +34,7 @@ public sealed partial class RelayFan
                     continue;
                 }
 
-                (shared, sharedFrom, sharedTo) = (Wire.Events.Roster(gathering, lines, counts), seat.RosterCursor, version);
+                (shared, sharedFrom, sharedTo) = (Events.Roster(gathering, lines, counts), seat.RosterCursor, version);
             }
 
             if (seat.Connection.TryWrite(shared, _now))
@@ -50,7 +48,7 @@ public sealed partial class RelayFan
     private void SendRosterCounts(RelaySeat seat)
     {
         var (lines, version, counts) = room.Roster(seat.RosterCursor);
-        if (lines.Length > 0 && seat.Connection.TryWrite(Wire.Events.Roster(gathering, [], counts), _now))
+        if (lines.Length > 0 && seat.Connection.TryWrite(Events.Roster(gathering, [], counts), _now))
         {
             seat.RosterCursor = version;
         }

@@ -1,9 +1,6 @@
 using System.Runtime.InteropServices;
-using Web.Live.Connections;
-using Web.Live.Node;
-using Web.Live.Sockets;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// Carries one room to its connections on this node: who is up to date gets the one frame that was encoded for all,
@@ -287,7 +284,7 @@ public sealed partial class RelayFan(string gathering, RelayRoom room, TimeProvi
         var muted = Array.Exists(snapshot.State.Muted, m => m.Member == seat.Connection.Member);
         if (!_resyncs.TryGetValue((seat.Reader.Officer, muted, seat.Reader.From), out var message))
         {
-            message = Wire.Events.Resync(gathering, room.Epoch, snapshot, seat.Connection.Member, seat.Reader.Officer);
+            message = Events.Resync(gathering, room.Epoch, snapshot, seat.Connection.Member, seat.Reader.Officer);
             _resyncs.Add((seat.Reader.Officer, muted, seat.Reader.From), message);
         }
 

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
-using Web.Live.Wire;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// The last entries of one gathering, each encoded once. Connections hold a position in it, never a queue.

@@ -1,9 +1,7 @@
 using System.Buffers;
 using Grains.Gatherings;
-using Web.Live.Connections;
-using Web.Live.Wire;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>How a connection comes in: from its position where that can be honoured whole, else from a snapshot.</summary>
 public sealed partial class RelayRoom

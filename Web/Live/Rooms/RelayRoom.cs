@@ -1,8 +1,6 @@
 using Grains.Gatherings;
-using Grains.Rules;
-using Web.Live.Connections;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>What became of a frame from the grain.</summary>
 public enum FrameOutcome

@@ -1,7 +1,6 @@
 using Grains.Gatherings;
-using Web.Live.Connections;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>Who reads: some entries are told to some alone, and of a chat nothing up to <paramref name="From"/>.</summary>
 public readonly record struct Reader(string Member, bool Officer, long From = 0);

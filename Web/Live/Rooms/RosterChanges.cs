@@ -1,6 +1,6 @@
 using Grains.Gatherings;
 
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>
 /// Roster lines that changed, the latest of each member, numbered by change: an officer's connection holds the number

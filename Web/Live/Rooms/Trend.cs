@@ -1,4 +1,4 @@
-namespace Web.Live.Rooms;
+namespace Web.Live;
 
 /// <summary>How much of something there is a second, as a moving average over the last seconds. Not thread-safe.</summary>
 /// <param name="since">When it starts, in monotonic milliseconds.</param>

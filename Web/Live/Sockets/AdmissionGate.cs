@@ -1,13 +1,10 @@
-using Grains.Rules;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Web.Api;
-using Web.Live.Node;
-using Web.Security;
+using Web.Core;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>Stands before everything that a handshake costs and turns away whom <see cref="SocketAdmission"/> does not take: at first by the address, then by the session.</summary>
 public sealed class AdmissionGate(RequestDelegate next, SocketAdmission admission, LiveMeter meter)

@@ -6,9 +6,9 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
-using Web.SignIn;
+using Web.Organisation;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>
 /// The WebSockets of this node: opens them for SignalR, lets a second pass for each, and closes them at the end.

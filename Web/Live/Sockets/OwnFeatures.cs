@@ -1,7 +1,7 @@
 using System.Collections;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>The features of a connection that implements them all itself, without a dictionary for each of thousands.</summary>
 internal sealed class OwnFeatures(object connection) : IFeatureCollection

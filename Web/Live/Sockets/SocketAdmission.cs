@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
-using Web.Live.Connections;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>
 /// How many handshakes a node takes on: so many a second, so many at once of one address. Whoever is too many is told

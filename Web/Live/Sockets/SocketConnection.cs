@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>
 /// One WebSocket as SignalR wants it. What goes out goes to the kernel at once (<see cref="OutboundFrames"/>), on the way

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>
 /// What the framework's WebSocket stands on. It reads the connection, and what it writes by itself, an answer to a ping

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 
-namespace Web.Live.Sockets;
+namespace Web.Live;
 
 /// <summary>
 /// The shortest way to a client: one system call on the thread that writes, so that what thousands get is copied once, into

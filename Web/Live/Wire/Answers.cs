@@ -1,12 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Points;
-using Grains.Rules;
+using Grains.Organisation;
 using Grains.Study;
-using Web.Live.Rooms;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>An answer that writes itself, so that bytes encoded once can be part of many answers.</summary>
 public interface IHubAnswer
@@ -223,7 +221,7 @@ public sealed record Welcome(Actor? Actor, DateTimeOffset ServerAt, PointsPush[]
 public sealed record LiveBrief(GatheringBrief Brief, Mine Mine);
 
 /// <summary>The answer to WatchBranch; empty to one who may not.</summary>
-public sealed record BranchWatched(Grains.Branches.BranchLive? Live) : IHubAnswer
+public sealed record BranchWatched(BranchLive? Live) : IHubAnswer
 {
     public Refusal? Refusal { get; init; }
 

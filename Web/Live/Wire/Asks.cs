@@ -1,4 +1,4 @@
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>What Hello is told. <paramref name="Locale"/> is kept for later: every event carries both languages.</summary>
 public sealed record HelloAsk(long? PointsSeq, string? Locale);

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using Grains.Gatherings;
-using Grains.Plans;
-using Web.Api;
+using Web.Core;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>How a member stands to a gathering; <paramref name="Presence"/> is null where it is not known here.</summary>
 public sealed record Mine(bool Expected, Presence? Presence, bool Officer)

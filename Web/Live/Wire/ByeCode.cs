@@ -1,4 +1,4 @@
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>Why the hub closes a connection, and what the client should do. A closed catalogue (protocol §3).</summary>
 public sealed record ByeCode(string Code, string Zh, string En)

@@ -1,9 +1,9 @@
 using System.Numerics;
 using System.Text.Json;
 using Grains.Gatherings;
-using Web.Api;
+using Web.Core;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>
 /// Writes an entry as the protocol's <c>Entry</c>. Of a hidden message neither text, picture nor recording is written: whoever

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>The names of an enum's values as they are sent: camelCase, encoded once.</summary>
 public static class EnumNames

@@ -1,18 +1,15 @@
 using System.Globalization;
 using System.Text.Json;
-using Grains.Branches;
-using Grains.Consultations;
-using Grains.Gateways;
+using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Points;
+using Grains.Organisation;
 using Grains.Study;
-using Web.Api;
-using Web.Consultations;
-using Web.Live.Sockets;
+using Web.Cases;
+using Web.Core;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
-/// <summary>Encoders of every event but <c>frame</c>, which a room's ring makes (<see cref="Rooms.FrameWriter"/>).</summary>
+/// <summary>Encoders of every event but <c>frame</c>, which a room's ring makes (<see cref="FrameWriter"/>).</summary>
 public static class Events
 {
     /// <summary>Names of all events; a test holds the protocol to them.</summary>

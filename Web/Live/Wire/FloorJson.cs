@@ -1,7 +1,7 @@
-using Grains.Gatherings;
 using System.Text.Json;
+using Grains.Gatherings;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>Writes the protocol's <c>Floor</c>: who speaks, who waits, by which rules.</summary>
 public static class FloorJson

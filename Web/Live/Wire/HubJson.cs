@@ -1,9 +1,8 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Web.Live.Sockets;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>
 /// The hub's own JSON: one writer setting for all events and raw answers, and the envelope of a SignalR invocation.

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Grains.Gatherings;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>Writes a roster line as it stands, for officers only.</summary>
 public static class RosterJson

@@ -1,11 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
-using Grains.Chats;
 using Grains.Gatherings;
-using Grains.Rules;
-using Grains.VirtualBranches;
+using Grains.Organisation;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>The shapes of what clients send. What a thing means is decided by the grains; here is only whether it can mean anything.</summary>
 public static class Shape

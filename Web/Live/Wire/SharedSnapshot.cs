@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text.Json;
 using Grains.Gatherings;
 
-namespace Web.Live.Wire;
+namespace Web.Live;
 
 /// <summary>
 /// The protocol's <c>Snapshot</c>, encoded once for everyone and closed for each: the shared bytes end before the

@@ -2,13 +2,11 @@ using System.Text.RegularExpressions;
 using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
-using Grains.Rules;
 using Grains.Study;
-using Grains.Text;
 using Markdig;
-using Web.Media;
+using Web.Core;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>Reads HTML, and Markdown by way of HTML. The parser has no network and runs no script.</summary>
 internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken cancellation)

@@ -1,6 +1,4 @@
-using Grains.Rules;
-
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>A file converted to an item's text. Its pictures are stored; the editor decides where the text goes.</summary>
 /// <param name="Title">Empty if the file has none.</param>

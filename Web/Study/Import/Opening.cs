@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
 using Grains.Study;
-using Grains.Text;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>How a line is set, as far as that tells a title.</summary>
 /// <param name="IsTitle">The document itself calls it its title.</param>

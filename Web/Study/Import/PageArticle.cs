@@ -1,7 +1,6 @@
 using AngleSharp.Dom;
-using Grains.Text;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>The article in a saved page of 微信公众号 or a web site, without the menus, buttons and small print around it.</summary>
 internal sealed record PageArticle(string Title, IElement Content)

@@ -1,9 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
-using Grains.Tables;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>
 /// Decodes a text or a page. What its bytes show goes before what it declares, because pages are saved anew with old labels.

@@ -1,10 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Grains.Rules;
 using Grains.Study;
-using Grains.Text;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>How a run of words is shown.</summary>
 internal readonly record struct RunStyle(bool Strong = false, string? Link = null, bool Superscript = false);

@@ -1,8 +1,8 @@
 using Grains.Study;
 using SkiaSharp;
-using Web.Media;
+using Web.Core;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>The most that a picture may measure after it is redrawn.</summary>
 internal sealed record PictureSize(float Width, float Height, long Bytes);

@@ -1,8 +1,7 @@
 using System.Xml;
-using Grains.Rules;
-using Web.Media;
+using Web.Core;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>Converts a DOCX, Markdown, HTML or MHTML file, or a single picture, to an item's text.</summary>
 internal static class TextImport

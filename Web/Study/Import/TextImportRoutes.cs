@@ -1,15 +1,13 @@
-using Grains.Rules;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Storage;
-using Web.Api;
-using Web.Media;
-using Web.SignIn;
+using Web.Core;
+using Web.Organisation;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>Takes a file, a picture or pasted HTML for an item.</summary>
 [Tags("Study.Import")]

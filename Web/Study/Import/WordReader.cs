@@ -1,9 +1,8 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml.Linq;
-using Grains.Rules;
 
-namespace Web.Study.Import;
+namespace Web.Study;
 
 /// <summary>Reads a DOCX file as it looks with all tracked changes accepted.</summary>
 internal sealed class WordReader

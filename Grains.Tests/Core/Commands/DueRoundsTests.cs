@@ -1,0 +1,36 @@
+using Grains.Core;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Grains.Tests.Core;
+
+public sealed class DueRoundsTests
+{
+    [Fact]
+    public async Task A_source_that_throws_or_hangs_delays_no_other()
+    {
+        var never = new TaskCompletionSource();
+        var (throwing, hanging) = (new Source(static () => throw new IOException()), new Source(() => never.Task));
+        var sound = new Source(static () => Task.CompletedTask);
+        var rounds = new DueRounds([throwing, hanging, sound], NullLogger.Instance);
+        while (sound.Turns < 3 || throwing.Turns < 3 || hanging.Turns == 0)
+        {
+            await rounds.Next(null!, DateTimeOffset.UnixEpoch).WaitAsync(TimeSpan.FromMinutes(1));
+        }
+
+        Assert.Equal((1, 1), (hanging.Turns, sound.Recounts));
+    }
+
+    private sealed class Source(Func<Task> work) : IDueSource
+    {
+        public int Turns { get; private set; }
+        public int Recounts { get; private set; }
+
+        public Task RecountDeadlines() => Task.FromResult(++Recounts);
+
+        public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+        {
+            Turns++;
+            return work();
+        }
+    }
+}

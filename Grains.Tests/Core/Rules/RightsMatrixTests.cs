@@ -1,0 +1,380 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using Grains.Admin;
+using Grains.Cases;
+using Grains.Core;
+using Grains.Dues;
+using Grains.Elections;
+using Grains.Gatherings;
+using Grains.Notifications;
+using Grains.Organisation;
+using Grains.Registry;
+using Grains.Services;
+using Grains.Study;
+using Grains.Supervision;
+
+namespace Grains.Tests.Core;
+
+/// <summary>
+/// <c>rights-matrix.txt</c> shows every cell: standing × right (rules §1), and action × officer. It is written by the
+/// function itself and checked in: a change of a right is a change of that file that somebody reads.
+/// HUB_WRITE_GOLDEN=1 writes it anew.
+/// </summary>
+public sealed class RightsMatrixTests
+{
+    private const string Node = "/b-root/b-general/b-branch/";
+
+    [Fact]
+    public void Every_cell_of_the_matrix_is_as_the_table_says()
+    {
+        var written = Write();
+        var path = Path.Combine(Folder(), "rights-matrix.txt");
+        if (Environment.GetEnvironmentVariable("HUB_WRITE_GOLDEN") == "1")
+        {
+            File.WriteAllText(path, written);
+        }
+
+        Assert.Equal(File.ReadAllText(path).ReplaceLineEndings("\n"), written);
+    }
+
+    [Fact]
+    public void Every_command_of_the_grains_has_a_row_that_says_what_it_asks()
+    {
+        var listed = Commands.Select(static c => c.Command).ToList();
+        Assert.Equal("", string.Join(' ', listed.GroupBy(static name => name).Where(static same => same.Count() > 1).Select(static same => same.Key)));
+        var all = Found().Distinct().Order(StringComparer.Ordinal).ToList();
+        Assert.True(all.Count > 90, "The commands were not found.");
+        Assert.False(all.Except(listed).Any(), $"No row for {string.Join(", ", all.Except(listed))}.");
+        Assert.Equal("", string.Join(' ', listed.Except(all)));
+    }
+
+    // Whatever a grain or a feature takes that says who asks or names the request: commands, and methods that are handed an actor.
+    private static IEnumerable<string> Found()
+    {
+        var types = typeof(RoomCommand).Assembly.GetTypes();
+        foreach (var method in types
+            .Where(static t => (t.IsInterface && t.IsAssignableTo(typeof(IGrainWithStringKey))) || (t.IsClass && t.IsAssignableTo(typeof(IFeature))))
+            .SelectMany(static t => t.GetMethods()))
+        {
+            var asked = method.GetParameters().Select(static p => p.ParameterType.GetElementType() ?? p.ParameterType).ToList();
+            if (method.DeclaringType!.IsInterface && asked.Contains(typeof(Actor)))
+            {
+                yield return $"{method.DeclaringType.Name}.{method.Name}";
+            }
+
+            var commands = types.Where(type => !type.IsAbstract && type != typeof(Actor)
+                && asked.Any(of => of.Assembly == type.Assembly && type.IsAssignableTo(of)) && type.GetProperties().Any(static p => p.PropertyType == typeof(Actor) || p.Name == "RequestId")).ToList();
+            foreach (var command in commands)
+            {
+                yield return command.Name;
+            }
+
+            if (commands.Count == 0 && method.DeclaringType.IsClass && asked.Contains(typeof(Actor)) && method.ReturnType == typeof(Task<Refusal>))
+            {
+                yield return $"{method.DeclaringType.Name}.{method.Name}";
+            }
+        }
+    }
+
+    [Fact]
+    public void A_vote_is_never_had_beside_the_formal_relation_unless_a_policy_grants_it()
+    {
+        foreach (var place in Places().Where(static p => p.Relation != Relation.Registered || p.Kind != MembershipKind.Home || p.Category != Category.Full))
+        {
+            Right[] votes = [Right.Vote, Right.Elect, Right.Stand, Right.CountForVotes];
+            var has = votes.Any(right => Rights.Ask(place, right) is null);
+            Assert.Equal(place is { Granted: true, Kind: MembershipKind.Home, Category: Category.Full }, has);
+        }
+    }
+
+    private static readonly (string Command, string Asks)[] Commands =
+    [
+        .. Of("inside: a line of the roster, an officer or an instructor", typeof(Enter), typeof(Exit), typeof(Post), typeof(Edit), typeof(React),
+            typeof(AcceptRules), typeof(Flag), typeof(Appeal), typeof(RaiseHand), typeof(AskQuestion)),
+        .. Of("one's own, else Lead", typeof(ExcuseMember), typeof(WithdrawExcuse), typeof(LowerHand), typeof(EndFloor)),
+        .. Of("inside, and the electorate of the poll", typeof(Vote)),
+        .. Of("Lead", [.. typeof(RoomCommand).Assembly.GetTypes().Where(static type => type.IsClass && type.IsAssignableTo(typeof(IOrder)))]),
+        .. Of("Lead; one's own 离场", typeof(MarkOnSite)),
+        .. Of("the hall's code, or for a guest the link", typeof(CheckIn), typeof(AdmitGuest)),
+        .. Of("a guest who has entered", typeof(GuestHere)),
+        .. Of("the 记录人, else Lead", typeof(WriteGist)),
+        .. Of("the node's secretary", typeof(NameStandIn)),
+        .. Of("Personnel", typeof(NameCentre)),
+        .. Of("Summon; for a 生活会, Lead; for kinds that vote, the secretary or a stand-in", "Summoning.Ask"),
+        .. Of("a member of a node with a committee", typeof(Ask)),
+        .. Of("the member who asked, else Desk", typeof(Say), typeof(Settle), typeof(MarkRead)),
+        .. Of("the member who asked", typeof(Reopen), typeof(Rate)),
+        .. Of("Desk", typeof(TakeInHand), typeof(HandOver)),
+        .. Of("the committee, else Superior", typeof(CallElection), typeof(ProposeCandidates), typeof(ProposeMethod), typeof(SharePortfolios), typeof(CallPostElection)),
+        .. Of("Superior, never a candidate", typeof(ConsentToCandidates), typeof(ConfirmElection)),
+        .. Of("a Party member of the organisation", typeof(SuggestNames), typeof(VoteForPost), typeof(RateMembers)),
+        .. Of("a Party member of the branch; staff by policy", typeof(NominateSelf)),
+        .. Of("the winner", typeof(WinnersAnswer)),
+        .. Of("the branch's committee", typeof(StartEvaluation), typeof(CloseForms), typeof(Proceed)),
+        .. Of("the committee or Superior, never for oneself", typeof(SetGrade)),
+        .. Of("to cancel: the committee or Superior; to dispute: one's own", typeof(GiveReason)),
+        .. Of("Appoint", typeof(Appoint)),
+        .. Of("Personnel", typeof(DecideClaims)),
+        .. Of("who holds the slip, while its issuer may still invite them", typeof(SlipHolder)),
+        .. Of("one's own, else Appoint", typeof(EndOffice)),
+        .. Of("Superior", typeof(SetVotePolicy), typeof(AllowPhones)),
+        .. Of("Personnel", typeof(AskExclusion), typeof(NameIntroducers)),
+        .. Of("Personnel; to consent, the level above", typeof(DecideExclusion)),
+        .. Of("Personnel at the approving committee", typeof(RecordReview)),
+        .. Of("the root's secretary", typeof(SetMeetingPolicy)),
+        .. Of("may call that kind, by another post than Operations", typeof(EnterLate)),
+        .. Of("may chair the meeting", "IGatheringGrain.ChairDesk"),
+        .. Of("the chair; a count also a scrutineer; a written opinion a voter", "IGatheringGrain.Conduct"),
+        .. Of("may know of the meeting", "IGatheringGrain.Votes"),
+        .. Of("a voter who is inside", typeof(CastBallot), "IGatheringGrain.VoteNames"),
+        .. Of("Personnel, never for oneself", typeof(TakeStep)),
+        .. Of("Personnel", typeof(ExplainMissed)),
+        .. Of("Personnel, never for oneself", typeof(RecordTalk), typeof(ReviewActivist), typeof(AnswerUnseen)),
+        .. Of("one's own", typeof(DenyTalk), typeof(AskContact)),
+        .. Of("Policy", typeof(SetDutyPolicy)),
+        .. Of("the branch's own secretary or deputy", typeof(SetSeenPolicy)),
+        .. Of("anyone; a member whose relation is not registered here", typeof(Declare)),
+        .. Of("Personnel of the desk and of the branch", typeof(AcceptDeclaration)),
+        .. Of("Personnel of the desk", typeof(AnswerDeclaration)),
+        .. Of("Personnel of the covering node", typeof(GiveContactLink), typeof(RevokeContactLink)),
+        .. Of("the root's secretary", typeof(SetContactPolicy)),
+        .. Of("the contact's link", typeof(FileContract), typeof(ChooseCandidate)),
+        .. Of("a secretary", typeof(FileOwnContract)),
+        .. Of("Superior, and not about oneself", typeof(AnswerContract), typeof(OpenSelection), typeof(NameExaminer), typeof(AnswerScoreDispute), typeof(DecideCandidate),
+            typeof(EndSelection), typeof(InstallChosen)),
+        .. Of("an examiner; for a test on paper, Superior", typeof(GiveScore)),
+        .. Of("anyone; to recommend, Personnel", typeof(EnterSelection)),
+        .. Of("the candidate, by link or as a member", typeof(TakeCandidateStep)),
+        .. Of("the contact's link, or whoever acts as secretary", typeof(AskAttestation), typeof(AttestationStep)),
+        .. Of("one's own", typeof(SetPrivacy)),
+        .. Of("as Summoning.Ask", "IGatheringGrain.Summon"),
+        .. Of("Lead", "IGatheringGrain.Sign"),
+        .. Of("Personnel of the node above, at the root of itself; of a move and a merge on both sides", typeof(FoundNode), typeof(RenameNode), typeof(MoveNode),
+            typeof(MergeNode), typeof(DissolveNode), typeof(SetSector)),
+        .. Of("Personnel of the branch", typeof(LinkClub)),
+        .. Of("Personnel of the branch, else the club's leader", typeof(UnlinkClub)),
+        .. Of("Personnel of the covering node", typeof(RegisterEnterprise), typeof(AmendEnterprise), typeof(CoverEnterprise), typeof(DeclareMember),
+            typeof(WithdrawMember), typeof(GrantSeat), typeof(EndSeat), typeof(EndEnterprise)),
+        .. Of("Personnel of the covering node", typeof(SetMassOrganisation)),
+        .. Of("Personnel of the enterprise and of the post, or the holder to whom it is offered", typeof(TieEnterprise)),
+        .. Of("Personnel of the enterprise or of the post", typeof(EndTie)),
+        .. Of("who is tied to the enterprise, else its Personnel", typeof(RecordVisit)),
+        .. Of("Personnel of the place and of the worker", typeof(SetWorker)),
+        .. Of("Policy", typeof(SetCoveragePolicy)),
+        .. Of("Personnel of the member's branch", typeof(InviteMember), typeof(TellApart)),
+        .. Of("the member who is invited", typeof(AnswerInvitation)),
+        .. Of("a member of the Party", typeof(BeginTransfer)),
+        .. Of("Personnel of the source's committee or above it", typeof(BeginUnit)),
+        .. Of("the member who moves", typeof(SendTransfer)),
+        .. Of("the member who moves; of a unit its committee, or who opened it from above", typeof(WithdrawTransfer)),
+        .. Of("Personnel of the desk or of where it was escalated to, never for oneself", typeof(AdvanceTransfer), typeof(ReturnTransfer)),
+        .. Of("the member who moves, Personnel of the source or of the desk", typeof(PutPaper)),
+        .. Of("Personnel of both sides, never for oneself", typeof(CheckPaper)),
+        .. Of("Personnel of the source", typeof(ReachOut)),
+        .. Of("a registered member of the Party", typeof(AskCard)),
+        .. Of("Personnel of the home branch, never for oneself", typeof(GiveCard)),
+        .. Of("one's own, else Personnel of the home branch", typeof(EndCard)),
+        .. Of("Personnel of the host, never for oneself", typeof(EnterCardDues)),
+        .. Of("an officer who publishes there", typeof(CallForLessons), typeof(OnPlatform), "LessonCalls.Cancel", "StudyService.AskEdit"),
+        .. Of("an officer who publishes there, never for oneself", typeof(ReviewLesson)),
+        .. Of("the text's author, or an officer who publishes there", typeof(MarkScript)),
+        .. Of("one's own", "LessonService.Send"),
+        .. Of("one's own, else an officer who publishes there or above", typeof(WithdrawLesson)),
+        .. Of("a member who may see it", typeof(ShareLesson), typeof(BookVisit), typeof(FollowSuggestion)),
+        .. Of("a reader of the item who may summon in the group", typeof(StartTogether)),
+        .. Of("a party or an uninvolved officer of the desk, as the step says", typeof(TakeCaseStep), typeof(CaseCaller)),
+        .. Of("the root's secretary", typeof(SetCaseLimit)),
+        .. Of("one's own", typeof(FileAppeal)),
+        .. Of("the reviewer", typeof(AppealOrder)),
+        .. Of("an unlocked 纪检委员 who holds the report's key", typeof(OpenReaderKey), typeof(DeskStep)),
+        .. Of("the root's secretary", typeof(SetDisclosurePolicy)),
+        .. Of("one's own; from a chat, the author of the message", typeof(MakeSuggestion)),
+        .. Of("its owner", typeof(MergeSuggestion)),
+        .. Of("a side; for others, anybody with an officer's post", typeof(RaiseMediation)),
+        .. Of("a side or the mediator, as the step says", typeof(TakeMediationStep)),
+        .. Of("anybody at or below the node", typeof(OpenTopic)),
+        .. Of("a secretary", typeof(SetPeerCard), typeof(AskPeer)),
+        .. Of("one of its two secretaries", typeof(TakeJointStep)),
+        .. Of("one's own", typeof(PutOffLine), "BulletinService.Agree", "ResultService.Leave", "StatedFigures.State"),
+        .. Of("Personnel", typeof(IssueForm), typeof(WithdrawForm)),
+        .. Of("Personnel of the branch itself; the level above where it has no secretary and no deputy", typeof(SendReport)),
+        .. Of("Personnel, or the node's publicity officer", typeof(DraftBulletin), typeof(WriteBulletin), typeof(WithdrawBulletin)),
+        .. Of("any member for their own branch; Personnel for a unit", typeof(EnterResult)),
+        .. Of("the secretary or a deputy; the level above where there is neither", typeof(DecideResult)),
+        .. Of("an organiser", typeof(SaveClass), typeof(CancelClass), typeof(RemoveParticipant), typeof(SetClassPlaces), typeof(RevokeCertificate), typeof(SaveBase), typeof(AddVisit)),
+        .. Of("an organiser, never for oneself", typeof(CheckInByName)),
+        .. Of("an organiser; to enrol, leave or sit an exam, a member who may see the class", typeof(TrainingRequest)),
+        .. Of("invited to the meeting", typeof(AcceptInvitation), typeof(ProposeItem)),
+        .. Of("expected at the meeting and not present", typeof(CatchUpRequest)),
+        .. Of("Lead; for a kind that votes, its chair or Personnel", typeof(RepeatMeeting), typeof(DecideProposal), "PlanService.Cancel"),
+        .. Of("Lead", typeof(PairScreen), typeof(PublishDecision), "HallScreens.Pin", "HallScreens.Unpair", "MeetingPapers.Add", "MeetingPapers.Remove"),
+        .. Of("the hub's clock", typeof(EscalateAppeal)),
+        .. Of("a participant", typeof(CheckInByCode), typeof(AnswerExam)),
+        .. Of("an officer of the member's branch", typeof(OfferClass), typeof(ExemptMember)),
+        .. Of("the root's secretary", typeof(SetTrainingPolicy)),
+        .. Of("anybody who belongs there or sees it", typeof(ProposeActivity), typeof(JoinActivity), typeof(JoinProject), typeof(ReportStint)),
+        .. Of("who acts for the node that an activity or a project is for, or for one above", typeof(SeekHost), typeof(NameJury), typeof(AwardBid), typeof(OfferProject)),
+        .. Of("organisers and hosts; the proposer until it is taken up", typeof(ChangeActivity), typeof(ReasonedRequest)),
+        .. Of("an organiser; to leave or to withdraw a stint, the member", typeof(ActivityRequest)),
+        .. Of("who acts for the unit; organisers decline for one that was asked", typeof(UnitRequest), typeof(DeclineHosting), typeof(PlaceBid), typeof(ReportProgress)),
+        .. Of("a juror who is not from a bidding unit", typeof(MarkBid)),
+        .. Of("who acts for the host, never for their own stint", typeof(EnterStints), typeof(DecideStint)),
+        .. Of("the level above the unit", typeof(DecideProject), typeof(SetQuota)),
+        .. Of("the root's secretary", typeof(SetStintPolicy)),
+        .. Of("anybody under the same root, for their own unit", typeof(BookVenue)),
+        .. Of("who acts for the venue's node; once it is there, also for one above", typeof(AddVenue), typeof(ChangeVenue), typeof(CloseVenue), typeof(DecideBooking)),
+        .. Of("who booked, who acts for their unit, or who keeps the venue", typeof(CancelBooking)),
+        .. Of("who acts for the node or for one above", typeof(SetRegisteredPlace)),
+        .. Of("the root's secretary", typeof(SetCirclePolicy)),
+        .. Of("who acts for the directory's node", typeof(SetRota)),
+        .. Of("the agency's contact, or who acts for the directory's node", typeof(DutyCaller), typeof(AddDutyDay), typeof(SwapDuty), typeof(EnterNoShow)),
+        .. Of("anybody at or below the directory's node", typeof(BookSlot), typeof(WaitForSlot)),
+        .. Of("the committee of the directory's node", typeof(AddAgency), typeof(ChangeAgency), typeof(SetAgencyContact), typeof(SetAgencyService)),
+        .. Of("the committee of the directory's node", "AgencyService.Link", "Pools.Settle"),
+        .. Of("anybody with an account; for a visitor or a unit, a member of a committee", typeof(FileServiceRequest)),
+        .. Of("the broker of the request", typeof(SendParts), typeof(DropPart), typeof(EnterPartAnswer)),
+        .. Of("the contact of the agency that has the part", typeof(AnswerPart)),
+        .. Of("the filer of the request", typeof(NameFiler)),
+        .. Of("the member who asked", typeof(ChooseAfterWait), typeof(GoOnAsRequest)),
+        .. Of("an officer of the question's desk", typeof(ReferToServices)),
+        .. Of("the member who asked", typeof(ShareConsultation)),
+        .. Of("the root's secretary", typeof(SetDeskHours)),
+        .. Of("the desk's secretary and deputies", typeof(SetDeskRota)),
+        .. Of("whose appointment it is", typeof(TickPapers), typeof(DisputeNoShow)),
+        .. Of("one's own", typeof(AskDues)),
+        .. Of("the finance officer who serves the member", typeof(EnterBase), typeof(TakeCash)),
+        .. Of("secretary or deputy of its desk, for a base the finance officer, never for oneself", typeof(DecideDues)),
+        .. Of("the root's secretary", typeof(SetDuesPolicy), typeof(SetExchangeRate)),
+        .. Of("the finance officer of the books", typeof(OpenBooks), typeof(CloseBooksMonth), "Statements.Fetch"),
+        .. Of("the finance officer; spending, asking and allocating also the secretary", typeof(MakeFundEntry)),
+        .. Of("the second of finance officer and secretary; for money in transit the receiver", typeof(SignFundEntry)),
+        .. Of("a full member; for a life group also other members, activists and seat holders", typeof(FoundVirtual)),
+        .. Of("a member of the Party; for a life group also activists and seat holders", typeof(JoinVirtual)),
+        .. Of("one's own", typeof(TakeBackRequest), typeof(LeaveVirtual)),
+        .. Of("a member of it", typeof(SignTexts), typeof(StandForPost), typeof(CastVote)),
+        .. Of("its leader", typeof(AnswerRequest), typeof(ChangeVirtual), typeof(OfferPost)),
+        .. Of("to whom the post is offered", typeof(AcceptPost)),
+        .. Of("its leader, else Moderate of its county", typeof(MoveCounty)),
+        .. Of("Moderate of its county", typeof(SuperviseVirtual)),
+        .. Of("the operator", "VirtualService.Publish"),
+        .. Of("its leader; of others it is no news", "IBranchGrain.Seen"),
+        .. Of("as each of its commands", "IBranchGrain.Submit"),
+        .. Of("Moderate", "CensusService.Open", "CensusService.Close", typeof(ApplyCensus)),
+        .. Of("one's own, else Moderate of the member's node", "CensusService.Answer"),
+        .. Of("one's own", typeof(FileCorrection), typeof(WithdrawCorrection)),
+        .. Of("who keeps the member's rolls, above the branch where a vote hangs on it, never for oneself", typeof(DecideCorrection)),
+        .. Of("Personnel", typeof(SetTarget), typeof(DropTarget)),
+        .. Of("one's own; a bot, a leader of its chat", "ApiTokens.Revoke"),
+        .. Of("one's own", typeof(WithdrawConsent)),
+        .. Of("Personnel", typeof(KeepLeaver)),
+        .. Of("Personnel, above every office of the member", typeof(SetStaffNumber)),
+        .. Of("the desk that has the case", typeof(AddressLetter)),
+        .. Of("the target's committee; a receipt, the desk that has the case", typeof(TakeLetter)),
+        .. Of("an operator with the duty System", typeof(SaveSettings), typeof(UndoSettings)),
+        .. Of("the root's secretary; on the sector line, Personnel of the office", typeof(SetScheme)),
+        .. Of("Superior, or Personnel of the sector office that names it; never with a post there", typeof(JudgeCriterion)),
+        .. Of("Personnel", typeof(ConfirmAssessments), typeof(OpenTaskBook)),
+        .. Of("Superior", typeof(DeclineAudit), typeof(AnnounceAudit), typeof(ReplaceAuditor)),
+        .. Of("the auditor; to cancel, Superior", typeof(EndAudit), typeof(RaiseFinding)),
+        .. Of("its committee, the auditor or Superior, each for their own steps", typeof(StepFinding)),
+        .. Of("the issuer; to hand in an account, the owner", typeof(AddMeasures), typeof(StepMeasure)),
+        .. Of("one's own, or Superior of the post", typeof(ProposeGoal), typeof(StepGoal)),
+        .. Of("one's own", typeof(WriteDebrief), typeof(ObjectToFile)),
+        .. Of("Superior of the post, who did not enter the figure", typeof(AnswerObjection)),
+        .. Of("Superior", typeof(AwardUnit), typeof(ReviewUnit), typeof(RevokeUnit)),
+        .. Of("the root's secretary", typeof(SetMessagePolicy)),
+        .. Of("Moderate of the organisation in charge", "IChatGrain.Judge"),
+        .. Of("anyone who can read the item", "Readership.Read"),
+        .. Of("one's own", "Readership.Choose"),
+        .. Of("who wrote it, and may read the item", typeof(TakeBack)),
+        .. Of("a reader of the node", typeof(SendArticle)),
+        .. Of("Publish, and for the next step somebody who did not write it", typeof(StepItem), typeof(StepWhy)),
+        .. Of("Publish", typeof(TakeItem), typeof(PickItem), typeof(SetReviewers), typeof(FoundStudio)),
+    ];
+
+    /// <param name="commands">Types of commands, or names of methods that are handed an actor.</param>
+    private static IEnumerable<(string, string)> Of(string asks, params object[] commands) =>
+        commands.Select(c => (c is Type type ? type.Name : (string)c, asks));
+
+    private static IEnumerable<Belonging> Places()
+    {
+        foreach (var category in Enum.GetValues<Category>())
+        {
+            foreach (var relation in Enum.GetValues<Relation>())
+            {
+                yield return new Belonging(category, relation);
+                if (relation != Relation.Registered)
+                {
+                    yield return new Belonging(category, relation, Granted: true);
+                }
+            }
+
+            foreach (var kind in Enum.GetValues<MembershipKind>().Where(static k => k != MembershipKind.Home))
+            {
+                yield return new Belonging(category, Relation.Registered, kind);
+            }
+        }
+    }
+
+    private static string Write()
+    {
+        var text = new StringBuilder("# Rights of members (rules §1): standing × right. + allowed, else the rule that refuses.\n");
+        Line(text, "standing", Enum.GetNames<Right>());
+        foreach (var place in Places())
+        {
+            var name = place.Kind == MembershipKind.Home ? $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}" : $"{place.Category} at a {place.Kind}";
+            Line(text, name, Enum.GetValues<Right>().Select(right => Cell(Rights.Ask(place, right))));
+        }
+
+        text.Append("\n# Who may answer a poll: standing × electorate.\n");
+        Line(text, "standing", Enum.GetNames<Electorate>());
+        foreach (var place in Places().Where(static p => p.Kind == MembershipKind.Home))
+        {
+            Line(text, $"{place.Category} {place.Relation}{(place.Granted ? " granted" : "")}", Enum.GetValues<Electorate>().Select(e => Cell(Rights.Ask(place, e))));
+        }
+
+        text.Append("\n# What an office opens on a branch: action × role and where the office is held.\n");
+        var held = from role in Enum.GetValues<Role>()
+                   from place in new[] { ("on it", Node), ("above", "/b-root/"), ("beside", "/b-root/b-general/b-other/") }
+                   select (Name: $"{role} {place.Item1}", Actor: Holder(role, place.Item2));
+        var people = held.Prepend(("nobody", Holder(null, ""))).ToList();
+        Line(text, "office", Actions.Select(static d => d.Name));
+        foreach (var (name, actor) in people)
+        {
+            Line(text, name, Actions.Select(action => Cell(action.Ask(actor))));
+        }
+
+        text.Append("\n# What each command asks before it does anything.\n");
+        text.Append("# Moderate stands for Lead in a chat, and in a gathering that one called oneself unless it votes or is a 生活会. Posting rules always need Lead.\n");
+        foreach (var (command, asks) in Commands.OrderBy(static c => c.Command, StringComparer.Ordinal))
+        {
+            Line(text, command, [asks]);
+        }
+
+        return text.ToString();
+    }
+
+    private static readonly (string Name, Func<Actor, Refusal?> Ask)[] Actions =
+    [
+        ("Moderate", static a => Rights.AskOfficer(a, Node)),
+        ("Summon", static a => Rights.AskSummon(a, Node)),
+        ("Desk", static a => Rights.AskDesk(a, "b-branch")),
+        ("Personnel", static a => Rights.AskPersonnel(a, Node)),
+        ("Superior", static a => Rights.AskSuperior(a, Node)),
+        ("Appoint secretary", static a => Rights.AskAppoint(a, Role.Secretary, NodeKind.Branch, Node)),
+        ("Appoint finance", static a => Rights.AskAppoint(a, Role.Finance, NodeKind.Committee, Node)),
+        ("Operate", static a => Rights.AskOperator(a)),
+        ("Instruct", static a => Rights.Instructs(a, Node) ? null : Rulebook.NotFound),
+    ];
+
+    private static Actor Holder(Role? role, string path) => new(
+        "m-1", "甲", Category.Full, Relation.Registered, "b-branch", Node,
+        role is { } post ? [new Office(post, path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1], path)] : []);
+
+    private static string Cell(Refusal? refusal) => refusal?.Rule ?? "+";
+
+    private static void Line(StringBuilder text, string name, IEnumerable<string> cells) =>
+        text.Append(name.PadRight(38)).Append("| ").AppendJoin(" | ", cells).Append('\n');
+
+    private static string Folder([CallerFilePath] string here = "") => Path.GetDirectoryName(here)!;
+}

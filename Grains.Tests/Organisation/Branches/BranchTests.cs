@@ -1,0 +1,56 @@
+using System.Threading.Channels;
+using Grains.Core;
+using Grains.Organisation;
+using Grains.Tests.Support;
+
+namespace Grains.Tests.Organisation;
+
+public sealed class BranchTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    [Fact]
+    public async Task Who_comes_online_just_before_a_watch_is_renewed_is_told_all_the_same()
+    {
+        var page = new Page();
+        var observer = hub.Grains.Listen<IBranchObserver>(page);
+        var branch = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
+        Assert.Equal(0, (await branch.Watch("n-1", observer)).Online);
+        await branch.Report("n-1", ["m-1"]);
+        Assert.Equal(1, (await branch.Watch("n-1", observer)).Online);
+
+        using var patience = new CancellationTokenSource(Patience);
+        Assert.Equal(1, (await page.Told.Reader.ReadAsync(patience.Token)).Online);
+        GC.KeepAlive(page);
+    }
+
+    [Fact]
+    public async Task A_report_is_amended_by_who_came_and_went_and_a_grain_that_has_lost_count_says_so()
+    {
+        var branch = hub.Grains.GetGrain<IBranchGrain>($"b-{Guid.NewGuid():N}");
+        Assert.False(await branch.Amend("n-1", [], [], online: 2));
+        await branch.Report("n-1", ["m-1", "m-2"]);
+        await branch.Report("n-2", ["m-2"]);
+        Assert.True(await branch.Amend("n-1", [], [], online: 2));
+        Assert.Equal(2, await branch.Count());
+
+        Assert.True(await branch.Amend("n-1", ["m-3"], ["m-2"], online: 2));
+        Assert.Equal(["m-1", "m-2", "m-3"], await branch.Online());
+        Assert.Equal(3, await branch.Count());
+        await branch.Report("n-2", []);
+        Assert.Equal(2, await branch.Count());
+    }
+
+    private sealed class Page : IBranchObserver
+    {
+        public Channel<BranchLive> Told { get; } = Channel.CreateUnbounded<BranchLive>();
+
+        public Task Changed(BranchLive live)
+        {
+            Told.Writer.TryWrite(live);
+            return Task.CompletedTask;
+        }
+
+        public Task Noticed(string branch, Notice[] notices) => Task.CompletedTask;
+    }
+}

@@ -1,0 +1,97 @@
+using Grains.Core;
+using Grains.Organisation;
+using Grains.Tests.Core;
+using Grains.Tests.Support;
+
+namespace Grains.Tests.Supervision;
+
+public abstract partial class RecordsSuite
+{
+    [Fact]
+    public async Task A_line_is_put_off_for_up_to_seven_days_and_never_past_its_deadline()
+    {
+        var deadline = Today.AddDays(10);
+        await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] });
+        Assert.Equal(Rulebook.PutOffDays, await PutOffAsync(8));
+        Assert.Null(await PutOffAsync(7));
+        GoTo(Today.AddDays(6));
+        Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
+        Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        GoTo(Today.AddDays(2));
+        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+
+        Assert.Null(await PutOffAsync(7));
+        Assert.Equal(Calendar.At(deadline.AddDays(1), TimeOnly.MinValue), Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until);
+        GoTo(deadline.AddDays(1));
+        Assert.Equal(Rulebook.PutOffLate, await PutOffAsync(1));
+        Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
+    }
+
+    [Fact]
+    public async Task A_new_matter_shows_although_its_kind_was_put_off_and_a_line_can_be_brought_back()
+    {
+        await IssueAsync(Monthly with { Questions = [Room] });
+        Assert.Null(await PutOffAsync(3));
+        await IssueAsync(Monthly with { Title = "阵地情况", Questions = [Room] });
+        Assert.Equal("阵地情况", Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Title);
+        Assert.Null(await PutOffAsync(0));
+        Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
+    }
+
+    [Fact]
+    public async Task A_line_is_late_only_for_who_has_to_act_and_stands_under_the_post_that_it_belongs_to()
+    {
+        var second = await _people.Scene.NodeAsync(_people.Root, "第二支部");
+        await _people.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new(_secretary.Member, Role.Secretary, second.Id)] });
+        await IssueAsync(Monthly with { Deadline = Today, Questions = [Room] });
+        GoTo(Today.AddDays(1));
+        var lines = await LinesAsync(await _people.ActorAsync(_secretary.Member), MatterKind.Form);
+        Assert.Equal(new[] { (_people.Branch.Id, 1, 1), (second.Id, 1, 1) }.Order(), lines.Select(static it => (it.Node, it.Count, it.Late)).Order());
+        var beside = Assert.Single(await LinesAsync(_people.Officer, MatterKind.Form));
+        Assert.Equal((true, 0, 0), (beside.Theirs, beside.Own, beside.Late));
+        Assert.All(lines, static it => Assert.Equal(1, it.Own));
+    }
+
+    [Fact]
+    public async Task A_new_line_is_told_to_the_branchs_officers_and_one_level_up()
+    {
+        Node[] told = [await Node.UpAsync(hub.Grains, _secretary.Member), await Node.UpAsync(hub.Grains, _people.Above.Member)];
+        Array.ForEach(told, static it => it.HearsDesk = true);
+        await EnterAsync("分拣提速");
+        foreach (var node in told)
+        {
+            Assert.Equal(new Notice("desk", _people.Branch.Id), (await node.NextAsync()).Notice);
+            await node.DownAsync();
+        }
+    }
+
+    [Fact]
+    public async Task What_is_late_stands_first_even_where_something_without_a_deadline_has_waited_longer()
+    {
+        var now = hub.Clock.Now();
+        var lines = await DeskOfAsync(
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Task, "late", null, null, now.AddHours(-1)),
+            new(MatterKind.Form, "theirs", null, null, now.AddDays(-50)) { Theirs = true });
+        Assert.Equal(["late", "old", "theirs"], lines.Select(static it => it.Id));
+    }
+
+    [Fact]
+    public async Task What_is_due_in_23_hours_stands_before_everything_without_a_deadline()
+    {
+        var now = hub.Clock.Now();
+        var lines = await DeskOfAsync(
+            new(MatterKind.Card, "old", null, now.AddDays(-40), null), new(MatterKind.Duty, "far", null, null, now.AddDays(30)),
+            new(MatterKind.Task, "near", null, null, now.AddHours(23)), new(MatterKind.Form, "late", null, null, now.AddHours(-1)));
+        Assert.Equal(["late", "near", "old", "far"], lines.Select(static it => it.Id));
+    }
+
+    private async Task<MatterView[]> DeskOfAsync(params Matter[] matters) =>
+        (await new DeskService(Get<CommandRunner>(), hub.Database, [new Waiting(matters)], hub.Clock).Read(_secretary)).Matters;
+
+    private Task<Refusal?> PutOffAsync(int days) => Get<DeskService>().PutOff(_secretary, new PutOffLine(People.Request(), MatterKind.Form, _people.Branch.Id, days));
+
+    private sealed class Waiting(Matter[] matters) : IDesk
+    {
+        public Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) => Task.FromResult<IEnumerable<Matter>>(matters);
+    }
+}

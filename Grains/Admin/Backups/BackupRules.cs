@@ -1,0 +1,68 @@
+using System.Security.Cryptography;
+using Grains.Notifications;
+using Storage;
+using Storage.Backups;
+
+namespace Grains.Admin;
+
+/// <summary>Secrets of one column that a restore could not open.</summary>
+/// <param name="Column">Table and column, with a dot between.</param>
+public sealed record LostSecrets(string Column, long Count);
+
+/// <summary>What a backup leaves out or encrypts. Every other table is copied as it is, also one that is added later.</summary>
+internal static class BackupRules
+{
+    /// <summary>Signs that are valid in hex, Base32 and Base64 alike.</summary>
+    private const string AnyEncoding = "ABCDEF234567";
+
+    private static readonly string[] LeftOut =
+    [
+        // Migrations write these.
+        "schema_version", "schema_floor", "orleansquery", "audit_head",
+        // A copy must not be able to join the cluster that it came from.
+        "orleans_cluster", "orleans_silo", "cluster_certificate",
+        // The hub builds its search index again, and media have an entry of their own.
+        "search_text", "search_place", "media_blob",
+        // What lets a device in, or is about to be sent.
+        "session", "half_sign_in", "factor_offer", "hall_screen", "address_code", "webhook_call",
+        // What concerns the machines that it came from.
+        "restored", "served_certificate", "alarm",
+    ];
+
+    /// <summary>Secrets whose columns are older than the rule for their names, and addresses that may hold a key.</summary>
+    private static readonly string[] OtherSecrets = ["push_key.private_key", "push_browser.auth", "guest_link.code", "webhook.url"];
+
+    public static bool Holds(string table) => !LeftOut.Contains(table) && !table.EndsWith("_session", StringComparison.Ordinal);
+
+    public static bool IsSecret(Column column) =>
+        column.Name == "secret" || column.Name.EndsWith("_secret", StringComparison.Ordinal) || OtherSecrets.Contains(NameOf(column));
+
+    /// <summary>The seals of running secret votes. Their key may still be on the machine, so they stay there too (ADR 9).</summary>
+    public static bool IsBlanked(Column column) => column is { Table: "ballot_count", Name: "counts" or "earlier" or "key_id" };
+
+    public static string NameOf(Column column) => $"{column.Table}.{column.Name}";
+
+    /// <summary>A secret that nobody knows. An empty one might mean that none is asked for.</summary>
+    public static object InPlaceOf(byte[] seal) => BackupKey.IsText(seal) ? RandomNumberGenerator.GetString(AnyEncoding, 64) : RandomNumberGenerator.GetBytes(32);
+
+    /// <summary>What else has to change when a column's secrets are lost.</summary>
+    public static IEnumerable<Sql> AfterLosing(string column, DateTimeOffset now)
+    {
+        Sql pause = $"update webhook set paused_at = {now} where paused_at is null";
+        Sql nowhere = $"update webhook set url = 'https://lost.invalid/'";
+        Sql key = $"delete from push_key";
+        Sql browsers = $"delete from push_browser";
+        Sql contacts = $"delete from contact where channel = {Way.WebPush}";
+        Sql links = $"delete from guest_link";
+        Sql signer = $"delete from letter_key";
+        return column switch
+        {
+            "webhook.secret" => [pause],
+            "webhook.url" => [nowhere],
+            "push_key.private_key" or "push_browser.auth" => [key, browsers, contacts],
+            "guest_link.code" => [links],
+            "letter_key.secret" => [signer],
+            _ => [],
+        };
+    }
+}

@@ -1,0 +1,178 @@
+using Dapper;
+using Grains.Notifications;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Storage;
+
+namespace Grains.Admin;
+
+/// <summary>Where a channel reaches an operator.</summary>
+[method: ExplicitConstructor]
+public sealed record OperatorAddress(Way Channel, string Address);
+
+/// <summary>What became of a message that an operator sent to themselves.</summary>
+/// <param name="Missed">Absent: it was sent.</param>
+/// <param name="Why">As in <see cref="ChannelFigures"/>.</param>
+public sealed record Trial(Miss? Missed, string? Why);
+
+/// <summary>Collects the hub's troubles, and tells each operator of each once, on the first of their channels that works.</summary>
+public sealed partial class Alarms(
+    HubDatabase database, CommandRunner commands, IEnumerable<IWatch> watches, IEnumerable<IChannel> channels, Sms sms, WebPush push,
+    IOptions<InboxOptions> hub, HubCalendar calendar, TimeProvider clock, ILogger<Alarms> log) : IFeature, IDueSource, IDisposable
+{
+    private const string Page = "/admin";
+    private const string Usual = "你有一条提醒";
+    private const int AddressMost = 128;
+    private static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Lapses = TimeSpan.FromDays(1);
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private DateTimeOffset _next;
+
+    public async Task<IReadOnlyList<Trouble>> Troubles(CancellationToken cancellation)
+    {
+        var (now, troubles) = (clock.Now(), new List<Trouble>());
+        foreach (var watch in watches)
+        {
+            try
+            {
+                troubles.AddRange(await watch.Troubles(now, cancellation));
+            }
+            catch (Exception fault) when (fault is not (OperationCanceledException or System.Data.Common.DbException))
+            {
+                // One broken check must not hide what the others have found.
+                var name = $"{watch.GetType().Name}, {fault.GetType().Name}";
+                troubles.Add(new Trouble($"watch {name}", $"有一项检查无法运行（{name}）。", $"A check cannot run ({name}).", Page));
+            }
+        }
+
+        return troubles;
+    }
+
+    public async Task<IReadOnlyList<OperatorAddress>> AddressesOf(string id, CancellationToken cancellation = default) =>
+        [.. (await database.Query<OperatorAddress>($"select channel, address from operator_address where operator = {id}", cancellation)).OrderBy(static it => it.Channel)];
+
+    /// <param name="typed">Empty: the channel no longer reaches the operator.</param>
+    public Task<Refusal?> SetAddress(Operator by, Way way, string typed)
+    {
+        var changes = new Changes().May($"delete from operator_address where operator = {by.Id} and channel = {way}").Audit(OperatorActions.Address, by.Name, $"{way}");
+        return commands.Run(
+            typed.Length == 0 ? changes
+            : Read(way, typed) is { } address ? changes.Must($"insert into operator_address (operator, channel, address) values ({by.Id}, {way}, {address})")
+            : Rulebook.AddressShape,
+            by.Id);
+    }
+
+    /// <summary>Sends the operator a message as any member would get it.</summary>
+    public async Task<Trial> Try(Operator by, Way way) => (await AddressesOf(by.Id)).FirstOrDefault(it => it.Channel == way) is { } to
+        ? await Send(to, Usual) : new Trial(Miss.Refused, null);
+
+    /// <summary>The same to the browser that the operator is using. Alarms do not go there.</summary>
+    public async Task<Trial> Try(PushBrowser browser) => new(await push.Try(browser, new MessageCard($"{Usual} · {calendar.TimeOf(clock.Now())}", Page, clock.Now() + Lapses)), null);
+
+    public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (now >= _next && _turn.CurrentCount > 0)
+        {
+            _next = now + Every;
+            _ = Task.Run(TryRound, CancellationToken.None);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public void Dispose() => _turn.Dispose();
+
+    internal async Task Round()
+    {
+        await _turn.WaitAsync();
+        try
+        {
+            await Tell();
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task Tell()
+    {
+        if (await database.Query<string>($"select distinct operator from operator_address") is not [_, ..] operators)
+        {
+            return;
+        }
+
+        string[] keys = [.. (await Troubles(CancellationToken.None)).Where(static it => it.Rings).Select(static it => it.Key)];
+        // A trouble that has passed rings again when it comes back.
+        await database.Execute($"delete from alarm where not (trouble in {keys})");
+        foreach (var id in operators)
+        {
+            var untold = keys.Except(await database.Query<string>($"select trouble from alarm where operator = {id}")).ToList();
+            if (untold.Count > 0 && await Ring(id))
+            {
+                var told = new Changes();
+                untold.ForEach(key => told.May($"insert into alarm (trouble, operator) values ({key}, {id}) on conflict do nothing"));
+                await commands.Run(told);
+            }
+        }
+    }
+
+    private static string? Read(Way way, string typed) => way switch
+    {
+        Way.Mail => Mail.Read(typed),
+        Way.Sms => Sms.Read(typed),
+        // A list of people, or 企业微信's "@all", would ring others.
+        Way.WeCom or Way.DingTalk or Way.Feishu =>
+            typed.Length <= AddressMost && typed[0] != '@' && typed.All(static it => char.IsAsciiLetterOrDigit(it) || it is '_' or '-' or '.' or '@') ? typed : null,
+        _ => null,
+    };
+
+    private async Task TryRound()
+    {
+        try
+        {
+            await Round();
+        }
+        catch (Exception fault)
+        {
+            LogFailed(fault);
+        }
+    }
+
+    private async Task<bool> Ring(string id)
+    {
+        foreach (var to in await AddressesOf(id))
+        {
+            // An SMS that may have gone out is never repeated.
+            if ((await Send(to, "系统有故障要处理")).Missed is var missed && (missed is null || (to.Channel, missed) is (Way.Sms, Miss.Unsure)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private async Task<Trial> Send(OperatorAddress to, string text)
+    {
+        var now = clock.Now();
+        var time = calendar.TimeOf(now);
+        if (to.Channel == Way.Sms)
+        {
+            var outcome = !sms.IsOn ? null : await sms.Send(Ids.New("alarm/"), to.Address, sms.Settings.Summons, new { time, link = new Uri(hub.Value.Url, Page) });
+            return new Trial(outcome switch { Outcome.Sent => null, Outcome.Refused => Miss.Refused, null => Miss.Away, _ => Miss.Unsure }, null);
+        }
+
+        if (channels.FirstOrDefault(it => it.Way == to.Channel && it.IsOn) is not { } channel)
+        {
+            return new Trial(Miss.Away, null);
+        }
+
+        var delivery = await channel.Send([to.Address], new MessageCard($"{text} · {time}", Page, now + Lapses) { ForOperator = true });
+        return new Trial(delivery.Of(to.Address), delivery.Why);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Operators could not be told of troubles; the next round will try again")]
+    private partial void LogFailed(Exception fault);
+}

@@ -1,0 +1,171 @@
+using Grains.Gatherings;
+
+namespace Grains.Cases;
+
+/// <summary>Decides commands: who may, what comes of it. Pure but for the thread it changes.</summary>
+/// <param name="desk">The officers of the desk who read it now.</param>
+internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList<DeskOfficer> desk, bool moved, DateTimeOffset now)
+{
+    private Consultation It => thread.Row;
+
+    private bool IsClosed => It.State == ConsultationState.Closed;
+
+    /// <summary>Writes what the command does; the refusal, or the seq of the entry (0: none).</summary>
+    public (Refusal? Refusal, long Seq) Decide(ConsultationCommand command)
+    {
+        var by = command.By;
+        var mine = by.Member == It.Member;
+        if (!mine && !desk.Any(officer => officer.Member == by.Member))
+        {
+            return (Rulebook.NotFound, 0);
+        }
+
+        if (command is MarkRead read)
+        {
+            thread.Read(by.Member, Math.Clamp(read.Seq, 0, thread.Head), now);
+            return default;
+        }
+
+        return moved ? (Rulebook.ConsultationMoved, 0) : command switch
+        {
+            Say say => DecideSay(say, mine),
+            TakeInHand => mine ? (Rulebook.OfficerOnly, 0) : DecideTake(by),
+            HandOver hand => mine ? (Rulebook.OfficerOnly, 0) : DecideHandOver(hand),
+            Settle when !mine && It.Officer != by.Member => (Rulebook.ConsultationHand, 0),
+            // Only a message stops the clock.
+            Settle => !mine && It.WaitingSince is not null ? (Rulebook.ConsultationUnanswered, 0) : DecideSettle(by, ConsultationEntryKind.Closed),
+            Reopen => mine ? DecideReopen(by) : (Rulebook.ConsultationMemberOnly, 0),
+            Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (Rulebook.ConsultationMemberOnly, 0),
+            ReferToServices => mine ? (Rulebook.OfficerOnly, 0) : DecideRefer(by),
+            GoOnAsRequest => mine ? DecideSettle(by, ConsultationEntryKind.Converted) : (Rulebook.ConsultationMemberOnly, 0),
+            ChooseAfterWait => mine ? default : (Rulebook.ConsultationMemberOnly, 0),
+            _ => (Rulebook.Invalid, 0),
+        };
+    }
+
+    /// <summary>The first entries of a question that was just founded.</summary>
+    public long Begin(Ask ask)
+    {
+        thread.Write(ConsultationEntryKind.Opened, now, ask.By);
+        var said = Write(ask.By, ask.ClientId!, ask.Text, ask.Picture);
+        thread.Change(It with { State = ConsultationState.Waiting, WaitingSince = now });
+        return said;
+    }
+
+    /// <summary>Null: may be said as far as its form goes.</summary>
+    public static Refusal? AskText(string? clientId, string? text, PictureRef? picture)
+    {
+        var clean = PlainText.Clean(text, lines: true);
+        return !Room.IsClientId(clientId) ? Rulebook.PostClientId
+            : clean.Length == 0 && picture is null ? Rulebook.PostEmpty
+            : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : null;
+    }
+
+    private (Refusal?, long) DecideSay(Say say, bool mine)
+    {
+        var by = say.By.Member;
+        if (say.ClientId is { } sent && thread.TryGetTaken(by, sent, out var taken))
+        {
+            return (null, taken);
+        }
+
+        var refusal = AskText(say.ClientId, say.Text, say.Picture)
+            ?? (IsClosed ? Rulebook.ConsultationClosed
+            : !mine && It.Officer is { } officer && officer != by ? Rulebook.ConsultationHand
+            : thread.Head >= ConsultationLimits.EntriesMost ? Rulebook.ConsultationFull
+            : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? Rulebook.PostTooFast
+            : null);
+        if (refusal is not null)
+        {
+            return (refusal, 0);
+        }
+
+        // Who answers first has it in hand.
+        if (!mine && It.Officer is null)
+        {
+            DecideTake(say.By);
+        }
+
+        var seq = Write(say.By, say.ClientId!, say.Text, say.Picture);
+        thread.Change(mine
+            ? It with { WaitingSince = It.WaitingSince ?? now }
+            : It with { WaitingSince = null, Stage = WaitStage.Begun, FirstReplyAt = It.FirstReplyAt ?? now });
+        return (null, seq);
+    }
+
+    // Sent again by who has it: done. Two at once: the first has it.
+    private (Refusal?, long) DecideTake(Actor by) =>
+        IsClosed ? (Rulebook.ConsultationClosed, 0)
+        : It.Officer is not null ? (It.Officer == by.Member ? null : Rulebook.ConsultationTaken, 0)
+        : Change(
+            by, ConsultationEntryKind.Taken, It with { State = ConsultationState.Taken, Officer = by.Member, OfficerName = by.Name, TakenAt = now },
+            ConsultationActions.Take);
+
+    private (Refusal?, long) DecideHandOver(HandOver hand)
+    {
+        var by = hand.By;
+        var to = desk.FirstOrDefault(o => o.Member == hand.To && o.Member != It.Member);
+        var refusal = IsClosed ? Rulebook.ConsultationClosed
+            : It.Officer != by.Member && !Rights.LeadsDesk(by, It.Node) ? Rulebook.ConsultationHand
+            : to is null ? Rulebook.ConsultationOfficer
+            : null;
+        return refusal is not null || It.Officer == to!.Member ? (refusal, 0) : Change(
+            by, ConsultationEntryKind.HandedOver, It with { State = ConsultationState.Taken, Officer = to.Member, OfficerName = to.Name, TakenAt = now },
+            ConsultationActions.HandOver, to.Member, e => e with { Subject = to.Member, SubjectName = to.Name });
+    }
+
+    private (Refusal?, long) DecideRefer(Actor by) =>
+        IsClosed ? (Rulebook.ConsultationClosed, 0)
+        : (It.Officer ?? by.Member) != by.Member ? (Rulebook.ConsultationHand, 0)
+        : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
+        : Change(by, ConsultationEntryKind.Referred, It, null);
+
+    private (Refusal?, long) DecideSettle(Actor by, ConsultationEntryKind how) => IsClosed ? default : Change(
+        by, how, It with { State = ConsultationState.Closed, WaitingSince = null, Stage = WaitStage.Begun, ClosedAt = now, Helped = null },
+        ConsultationActions.Close);
+
+    private (Refusal?, long) DecideReopen(Actor by)
+    {
+        var still = desk.Any(o => o.Member == It.Officer);
+        return !IsClosed ? default : Change(
+            by, ConsultationEntryKind.Reopened,
+            It with
+            {
+                State = still ? ConsultationState.Taken : ConsultationState.Waiting, Officer = still ? It.Officer : null,
+                OfficerName = still ? It.OfficerName : null, WaitingSince = now, ClosedAt = null, Helped = null,
+            },
+            ConsultationActions.Reopen);
+    }
+
+    private (Refusal?, long) DecideRate(Actor by, bool helped) =>
+        !IsClosed ? (Rulebook.ConsultationOpen, 0)
+        : It.Helped == helped ? default
+        : Change(by, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e => e with { Value = helped ? 1 : 0 });
+
+    private (Refusal?, long) Change(
+        Actor by, ConsultationEntryKind kind, Consultation next, string? audit, string detail = "", Func<ConsultationEntry, ConsultationEntry>? with = null)
+    {
+        var entry = thread.Write(kind, now, by, with);
+        thread.Change(next);
+        if (audit is not null)
+        {
+            thread.Audit(now, by.Member, audit, detail);
+        }
+
+        return (null, entry.Seq);
+    }
+
+    private long Write(Actor by, string clientId, string? text, PictureRef? picture) => thread.Write(
+        ConsultationEntryKind.Message, now, by, e => e with { ClientId = clientId, Text = PlainText.Clean(text, lines: true), Picture = picture }).Seq;
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class ConsultationActions
+{
+    public const string Close = "consultation.close";
+    public const string HandOver = "consultation.hand-over";
+    public const string Reopen = "consultation.reopen";
+    public const string Share = "consultation.share";
+    public const string Take = "consultation.take";
+}

@@ -1,0 +1,195 @@
+using Storage;
+
+namespace Grains.Cases;
+
+/// <summary>Raises mediations, and takes the steps that only they have.</summary>
+public sealed class MediationService(CommandRunner commands, CaseService cases, CaseLimits limits, MediationQueries mediations, HubCalendar calendar) : IFeature
+{
+    private const string MoreTime = "moreTime";
+    private const int DatesMost = 12;
+    private const int VisitsMost = 100;
+    internal static readonly Limit ToJoin = Limit.WorkingDays(5);
+    private static readonly Limit Extension = Limit.CalendarDays(30);
+
+    /// <summary>What is written here is for the mediator. The other side learns of the case when the mediator invites it.</summary>
+    public Task<CommandOutcome> Raise(Actor by, RaiseMediation asked) => commands.RunFor(by.Member, asked.RequestId, "mediation", async now =>
+    {
+        if (asked.Own is null && !MediationQueries.IsLiaison(by))
+        {
+            return Rulebook.OfficerOnly;
+        }
+
+        var (first, second) = (NameOf(MediationKind.First, asked.First), NameOf(MediationKind.Second, asked.Second));
+        if (first is null || second is null || (asked.Own is not null && !MediationKind.Sides.Contains(asked.Own)) || !MediationQueries.Bodies(by).Contains(asked.Node)
+            || asked.AroseOn > calendar.DateOf(now) || asked.AroseOn?.Year < 1950)
+        {
+            return Rulebook.MediationSides;
+        }
+
+        // An employer who raises it knows the name.
+        var isUnnamed = asked.AroseOn is not null && asked.Own != MediationKind.Second;
+        var filing = new NewCase(
+            CaseKind.Mediation, asked.Node!, await limits.Of(CaseLimit.Mediation, now), asked.Subject ?? "", asked.Text ?? "",
+            Side(MediationKind.First, first) with { IsUnnamed = isUnnamed }, Side(MediationKind.Second, second))
+        {
+            Readers = asked.Own ?? Readers.Desk,
+            Names = $"{first}\n{second}",
+            Officer = by.Member,
+        };
+        return CaseFile.Clean(asked.Text) is null ? Rulebook.CaseText
+            : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? Rulebook.MediationNames
+            : await cases.File(CaseCaller.Of(by), filing, now, file =>
+            {
+                if (file.Me is null && !file.AtDesk)
+                {
+                    file.Join(new CaseParty("liaison", PartyRole.Follower, by.Name) { Member = by.Member });
+                }
+
+                return asked.AroseOn is null ? new Changes() : new Changes().Must($"insert into mediation_labour (file, arose_on) values ({file.Id}, {asked.AroseOn})");
+            });
+
+        string? NameOf(string side, string? typed) => side == asked.Own ? by.Name : CaseFile.Clean(typed, most: CaseFile.NameMost);
+
+        CaseParty Side(string side, string name) => side == asked.Own ? CaseParty.Of(by) with { Side = side } : new CaseParty(side, PartyRole.Party, name);
+    });
+
+    /// <param name="secret">What is stored of <see cref="TakeMediationStep.Code"/>.</param>
+    public Task<Refusal?> Take(CaseCaller by, string id, TakeMediationStep asked, string? secret = null) => cases.Act(by, id, asked.RequestId, $"mediation {asked.Step}", async file =>
+    {
+        if ((file.Row.Kind != CaseKind.Mediation ? Rulebook.NotFound : Ask(file, asked.Step) ?? (file.Me is null ? file.Handle() : null)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var own = asked.Step switch
+        {
+            MediationStep.Invite => await Invite(file, asked, secret),
+            MediationStep.Visit => Visit(file, asked),
+            MediationStep.Name => Name(file),
+            MediationStep.Extend => Extend(file),
+            MediationStep.Propose => Propose(file, asked),
+            MediationStep.Accept => await Accept(file, asked.Version),
+            MediationStep.End => End(file, asked.Text),
+            _ => new Changes(),
+        };
+        return own.Refusal ?? MediationKind.Finish(file) ?? own;
+    });
+
+    /// <summary>Null: the caller may take the step now.</summary>
+    internal static Refusal? Ask(CaseFile file, MediationStep step)
+    {
+        var me = file.Me is { Role: <= PartyRole.Party } side ? side : null;
+        var who = step switch
+        {
+            MediationStep.Invite or MediationStep.Visit => file.AskHandle(),
+            MediationStep.Propose or MediationStep.End => me is null ? file.AskHandle() : null,
+            _ => me is null ? Rulebook.MediationSideOnly : null,
+        };
+        return who ?? (file.Row.IsRunning && !file.IsLate && step switch
+        {
+            MediationStep.Join => me!.IsAwaited,
+            MediationStep.Name => me!.IsUnnamed,
+            MediationStep.Extend => !WantsMoreTime(file, me!.Side),
+            MediationStep.Accept => Accord.Of(file)?.AcceptedBy.Contains(me!.Side) == false,
+            _ => Enum.IsDefined(step),
+        } ? null : Rulebook.CaseMovedOn);
+    }
+
+    internal static bool WantsMoreTime(CaseFile file, string side) => file.Noted(MoreTime).Any(it => it.Side == side);
+
+    /// <summary>A code can be replaced. An account cannot, so nobody can take a member's place.</summary>
+    private async Task<Changes> Invite(CaseFile file, TakeMediationStep asked, string? secret)
+    {
+        if (!MediationKind.Sides.Contains(asked.Side) || file.Party(asked.Side!) is not { Member: null } side || (asked.Member is null) == (secret is null)
+            || (secret is null ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != asked.Member) : await mediations.IsTaken(secret)))
+        {
+            return Rulebook.MediationInvite;
+        }
+
+        var invited = side with { Member = asked.Member, Secret = secret };
+        if (side.DueAt is null)
+        {
+            file.Assign(invited, ToJoin);
+        }
+        else
+        {
+            file.Join(invited);
+            file.Note("invitedAgain", side.Side);
+        }
+
+        return new Changes();
+    }
+
+    /// <summary>What was said in a visit to one side is read by that side alone.</summary>
+    private Changes Visit(CaseFile file, TakeMediationStep asked)
+    {
+        if (CaseFile.Clean(asked.Text) is not { } text || asked.Day is not { } day || day > calendar.DateOf(file.Now) || file.Noted("visit").Length >= VisitsMost
+            || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side)))
+        {
+            return Rulebook.MediationVisit;
+        }
+
+        file.Note("visit", asked.Side!, $"{day.Text()}\n{text}");
+        return new Changes();
+    }
+
+    private static Changes Name(CaseFile file)
+    {
+        file.Join(file.Me! with { IsUnnamed = false });
+        file.Note("named", Readers.All);
+        return new Changes();
+    }
+
+    /// <summary>Each side can agree once, so the time is extended once.</summary>
+    private static Changes Extend(CaseFile file)
+    {
+        file.Note(MoreTime, Readers.All);
+        if (MediationKind.Sides.All(side => WantsMoreTime(file, side)))
+        {
+            file.Extend(Extension);
+        }
+
+        return new Changes();
+    }
+
+    private Changes Propose(CaseFile file, TakeMediationStep asked)
+    {
+        var today = calendar.DateOf(file.Now);
+        AgreedDate[] dates = [.. (asked.Dates ?? []).Select(static it => new AgreedDate(it?.Day ?? default, CaseFile.Clean(it?.What, most: CaseFile.NameMost) ?? "")).OrderBy(static it => it.Day)];
+        var changes = (dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5)) ? Rulebook.MediationDates
+            : dates.Any(it => MediationKind.Names(file, it.What)) ? Rulebook.MediationNames
+            : Accord.Propose(file, asked.Text)) ?? new Changes();
+        foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
+        {
+            changes.Must($"insert into mediation_date (file, version, nth, day, what) values ({file.Id}, {Accord.Of(file)!.Version}, {nth}, {day}, {what})");
+        }
+
+        return changes;
+    }
+
+    private async Task<Changes> Accept(CaseFile file, int? version)
+    {
+        // Before the case may close: who accepts has taken part.
+        var changes = (MediationKind.Finish(file) ?? Accord.Accept(file, version)) ?? new Changes();
+        foreach (var (nth, date) in (file.Row.Ending == CaseEnding.Agreed ? await mediations.Dates(file.Id, version!.Value) : []).Index())
+        {
+            changes.Must($"""
+                update mediation_date set reminds_at = {calendar.At(date.Day.AddDays(-1), AgreementReminders.Hour)} where file = {file.Id} and version = {version} and nth = {nth}
+                """);
+        }
+
+        return changes;
+    }
+
+    /// <summary>A side owes no reason. The mediator does.</summary>
+    private static Changes End(CaseFile file, string? reason)
+    {
+        if (CaseFile.Clean(reason, needed: file.Me is null) is not { } text)
+        {
+            return Rulebook.CaseText;
+        }
+
+        file.Close(CaseEnding.Ended, text);
+        return new Changes();
+    }
+}

@@ -1,0 +1,38 @@
+using System.Text.Json.Serialization;
+
+namespace Grains.Cases;
+
+/// <summary>The names are stored; never rename one.</summary>
+public enum PeerLevel { Committee, GeneralBranch, Branch }
+
+/// <summary>What a secretary says of themselves in order to take part.</summary>
+public sealed record PeerCard(PeerLevel Level, string Industry, string[] Offers, string[] Needs);
+
+/// <param name="Card">Absent: the secretary no longer takes part.</param>
+public sealed record SetPeerCard(string? RequestId, [Optional] PeerCard? Card);
+
+/// <summary>Another secretary in the list.</summary>
+/// <param name="Matches">Those of their offers that the reader needs, and of their needs that the reader offers.</param>
+public sealed record Peer(string Member, string Name, string NodeName, PeerCard Card, string[] Matches, bool InCluster);
+
+/// <summary>The list is for those who are in it themselves.</summary>
+/// <param name="Level">Of the reader's own organisation, for a first card.</param>
+/// <param name="Joint">Joint cases with an outcome in the whole hub; absent below 5, like <paramref name="Helpful"/>.</param>
+public sealed record PeersView(PeerCard? Card, PeerLevel Level, Peer[] Items, string? Next, long? Joint, long? Helpful);
+
+public sealed record AskPeer(string? RequestId, string? Member, string? Subject, string? Text);
+
+/// <summary>The steps that only a joint case has.</summary>
+public enum JointStep { Yes, No, Propose, Accept, Helpful }
+
+/// <param name="Version">Of the outcome that is accepted.</param>
+public sealed record TakeJointStep(string? RequestId, [property: JsonRequired] JointStep Step, [Optional] string? Text, [Optional] int? Version);
+
+/// <summary>What the page of a joint case shows beside the case.</summary>
+public sealed record JointView(JointStep[] May, Accord? Outcome);
+
+/// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
+public static class PeerActions
+{
+    public const string Look = "peer.look";
+}

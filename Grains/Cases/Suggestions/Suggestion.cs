@@ -1,0 +1,34 @@
+namespace Grains.Cases;
+
+/// <summary>A suggestion that is typed in, or made from one of the caller's chat messages.</summary>
+/// <param name="Text">Left out for a chat message that has a text of its own.</param>
+public sealed record MakeSuggestion(string? RequestId, [Optional] string? Owner, [Optional] string? Text, [Optional] string? Chat, [Optional] long? Seq);
+
+public sealed record FollowSuggestion(string? RequestId, bool Follows);
+
+/// <param name="Into">An earlier suggestion at the same desk.</param>
+public sealed record MergeSuggestion(string? RequestId, string? Into);
+
+/// <summary>An officer to whom a suggestion can be addressed.</summary>
+/// <param name="Readership">Who would read the case.</param>
+public sealed record SuggestionOwner(string Member, string Name, CaseReadership Readership);
+
+/// <summary>Somebody else's suggestion. It has no author and no count of followers, so nothing can be ranked.</summary>
+/// <param name="Outcome">Of its latest answer.</param>
+public sealed record SimilarSuggestion(string Id, string Text, DateTimeOffset At, string? Outcome);
+
+/// <summary>What a member sees before sending a suggestion.</summary>
+/// <param name="Existing">The suggestion that this chat message already is.</param>
+public sealed record SuggestionDraft(string Text, SuggestionOwner[] Owners, SimilarSuggestion[] Similar, string? Existing);
+
+/// <summary>What the page of a suggestion shows beside the case.</summary>
+/// <param name="MergedInto">Where it goes on.</param>
+/// <param name="MayMergeInto">For its desk: the most similar first.</param>
+public sealed record SuggestionView(string Text, string? MergedInto, SimilarSuggestion[] MayMergeInto);
+
+/// <summary>The audit's names for what is done here. They are stored: never rename one.</summary>
+public static class SuggestionActions
+{
+    /// <summary>In lines from before suggestions were cases.</summary>
+    public const string Answer = "suggestion.answer";
+}

@@ -1,0 +1,117 @@
+using Grains.Organisation;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Core;
+
+/// <summary>
+/// What a command comes to: a refusal, or everything that is committed together, and whom to tell afterwards. Built by
+/// a decision that changes nothing itself, so it can be decided again.
+/// </summary>
+public sealed class Changes
+{
+    private readonly List<RelationWrite> _writes = [];
+    private readonly List<(string Action, string Subject, string Detail)> _audit = [];
+    private readonly List<Action<IGrainFactory>> _notices = [];
+    private string _result = "";
+
+    internal Refusal? Refusal { get; private init; }
+
+    /// <summary>A decision may answer a refusal as it is.</summary>
+    public static implicit operator Changes(Refusal refusal) => new() { Refusal = refusal };
+
+    /// <summary>A statement that has to change a row. Where it finds none, somebody else was first: nothing is written, and the command is decided again.</summary>
+    public Changes Must(Sql statement) => Write(new StatementWrite(statement.Write(must: true)));
+
+    /// <summary>A statement that may find nothing to change.</summary>
+    public Changes May(Sql statement) => Write(new StatementWrite(statement.Write(must: false)));
+
+    /// <summary>A change that another feature offers, such as a member's move to another branch.</summary>
+    public Changes Write(params IEnumerable<RelationWrite> writes)
+    {
+        _writes.AddRange(writes);
+        return this;
+    }
+
+    /// <summary>Everything that another decision comes to, after this one's; where it refuses, both are refused.</summary>
+    public Changes Then(Changes next)
+    {
+        if (next.Refusal is not null)
+        {
+            return next;
+        }
+
+        _writes.AddRange(next._writes);
+        _audit.AddRange(next._audit);
+        _notices.AddRange(next._notices);
+        _result = next._result.Length > 0 ? next._result : _result;
+        return this;
+    }
+
+    /// <summary>An entry of the audit. <paramref name="detail"/> holds ids and words of the program, never what somebody wrote.</summary>
+    public Changes Audit(string action, string subject, string detail = "")
+    {
+        _audit.Add((action, subject, detail));
+        return this;
+    }
+
+    /// <summary>Tells a member's devices that something they see has changed.</summary>
+    public Changes Tell(string member, string kind, string id)
+    {
+        _notices.Add(grains => grains.Tell(member, new Notice(kind, id)));
+        return this;
+    }
+
+    /// <summary>The same for many members, in few calls.</summary>
+    public Changes TellEach(MemberNotice[] notices)
+    {
+        _notices.Add(grains => grains.TellEach(notices));
+        return this;
+    }
+
+    /// <summary>Tells who has the branch's page open.</summary>
+    public Changes TellPage(string node, string kind, string id)
+    {
+        _notices.Add(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
+        return DeskGrain.Follows(kind) ? TellDesk(node) : this;
+    }
+
+    /// <summary>Tells everybody who has a page of places, slots, claims or marks open, wherever they belong.</summary>
+    public Changes TellOpenPages(string kind, string id) => Tell(MemberTelling.OpenPages, kind, id);
+
+    /// <summary>Tells the node's officers and the level above that a line of their desk is new or finished.</summary>
+    public Changes TellDesk(string node)
+    {
+        _notices.Add(grains => grains.Known<IDeskGrain>(IDeskGrain.Key).Changed(node).Ignore());
+        return this;
+    }
+
+    /// <summary>What the command answers, also when it is sent again: an id, or a few words of the program.</summary>
+    public Changes Answer(string result)
+    {
+        _result = result;
+        return this;
+    }
+
+    /// <summary>For who commits by a journal of their own, as a demo tenant is made.</summary>
+    public IReadOnlyList<RelationWrite> Writes => _writes;
+
+    internal string Result => _result;
+
+    internal IEnumerable<RowWrite> Rows => _writes.SelectMany(static write => write.Rows());
+
+    internal RelationFacts Facts(string actor, CommandFact? command, DateTimeOffset now) => new()
+    {
+        Command = command,
+        Writes = _writes,
+        Audit = [.. _audit.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
+    };
+
+    internal void Notify(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
+}
+
+/// <summary>A statement that a feature wrote itself.</summary>
+internal sealed record StatementWrite(RowWrite Row) : RelationWrite
+{
+    internal override IEnumerable<RowWrite> Rows() => [Row];
+}

@@ -1,0 +1,32 @@
+namespace Grains.Core;
+
+/// <summary>
+/// References to grains for the live path. By itself Orleans reads the attributes of the interface for each reference, which
+/// costs more than the call; here they are read once.
+/// </summary>
+public static class GrainReferences
+{
+    public static T Known<T>(this IGrainFactory grains, string key)
+        where T : class, IGrainWithStringKey
+    {
+        if (Kind<T>.Is is { } kind)
+        {
+            return (T)grains.GetGrain(GrainId.Create(kind.Grain, key), kind.Interface);
+        }
+
+        var first = grains.GetGrain<T>(key);
+        if (first is GrainReference reference)
+        {
+            Kind<T>.Is = new Types(reference.GrainId.Type, reference.InterfaceType);
+        }
+
+        return first;
+    }
+
+    private sealed record Types(GrainType Grain, GrainInterfaceType Interface);
+
+    private static class Kind<T>
+    {
+        public static volatile Types? Is;
+    }
+}

@@ -1,0 +1,74 @@
+using Dapper;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Core;
+
+/// <summary>
+/// Changes of relations (standings, memberships, offices, nodes, cases …) and the facts that go with them. They are
+/// written in the order given, all or none: where a write that has to change a row finds none, or a key exists already,
+/// the answer is <see cref="Commit.Fenced"/>. For rare changes; gatherings and ledgers have batches of their own.
+/// </summary>
+public sealed record RelationFacts : FactBatch
+{
+    /// <summary>The command that this does, so that sending it again does nothing and answers the same.</summary>
+    public CommandFact? Command { get; init; }
+    public IReadOnlyList<RelationWrite> Writes { get; init; } = [];
+    public IReadOnlyList<AuditFact> Audit { get; init; } = [];
+
+    internal override void Write(FactWriter writer)
+    {
+        writer.Order();
+        if (Command is not null)
+        {
+            writer.Write(Sql.Must($"insert into command (actor, id, at, subject, result) values ({Command.Actor}, {Command.Id}, {Command.At}, {Command.Subject}, {Command.Result})"));
+        }
+
+        foreach (var write in Writes)
+        {
+            write.Write(writer);
+        }
+
+        writer.Write(Audit);
+    }
+
+    internal override void Committed(HubDatabase database)
+    {
+        foreach (var write in Writes)
+        {
+            write.Committed(database);
+        }
+    }
+}
+
+/// <summary>A change that several features make: it stands beside the noun that it changes, with its statements.</summary>
+public abstract record RelationWrite
+{
+    internal abstract IEnumerable<RowWrite> Rows();
+
+    internal virtual void Write(FactWriter writer)
+    {
+        foreach (var row in Rows())
+        {
+            writer.Write(row);
+        }
+    }
+
+    internal virtual void Committed(HubDatabase database)
+    {
+    }
+}
+
+/// <summary>A command that was done. <paramref name="Id"/> is unique for its <paramref name="Actor"/>.</summary>
+/// <param name="Subject">What it was about: a retry with another subject is another command under a used id.</param>
+/// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
+[method: ExplicitConstructor]
+public sealed record CommandFact(string Actor, string Id, DateTimeOffset At, string Subject, string Result);
+
+/// <summary>Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
+public sealed class CommandStore(HubDatabase database) : IFeature
+{
+    /// <summary>The command; null where this actor has sent none under this id.</summary>
+    public Task<CommandFact?> Find(string actor, string id, CancellationToken cancellation) =>
+        database.First<CommandFact>($"select actor, id, at, subject, result from command where actor = {actor} and id = {id}", cancellation);
+}

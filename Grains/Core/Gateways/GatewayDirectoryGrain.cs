@@ -1,0 +1,71 @@
+namespace Grains.Core;
+
+/// <summary>Knows the web nodes that are up. All of it is live state: after a restart each node registers again within a second.</summary>
+[KeepAlive]
+internal sealed class GatewayDirectoryGrain(TimeProvider clock) : Grain, IGatewayDirectoryGrain
+{
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
+    private readonly Dictionary<string, (IGatewayObserver Gateway, long RenewedAt)> _gateways = [];
+
+    public Task Register(string node, IGatewayObserver gateway)
+    {
+        _gateways[node] = (gateway, clock.GetTimestamp());
+        return Task.CompletedTask;
+    }
+
+    public Task Leave(string node)
+    {
+        _gateways.Remove(node);
+        return Task.CompletedTask;
+    }
+
+    public Task Announce(GatheringNews news)
+    {
+        foreach (var gateway in Up())
+        {
+            gateway.News(news).Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task Tell(string member, MemberPush push)
+    {
+        foreach (var gateway in Up())
+        {
+            gateway.Told(member, push).Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task TellEach(MemberNotice[] notices)
+    {
+        foreach (var gateway in Up())
+        {
+            gateway.ToldEach(notices).Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task Revoke(string member, string[] sessions)
+    {
+        foreach (var gateway in Up())
+        {
+            gateway.Revoked(member, sessions).Ignore();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private IEnumerable<IGatewayObserver> Up()
+    {
+        foreach (var node in _gateways.Where(g => clock.GetElapsedTime(g.Value.RenewedAt) > Lease).Select(g => g.Key).ToList())
+        {
+            _gateways.Remove(node);
+        }
+
+        return _gateways.Values.Select(g => g.Gateway);
+    }
+}

@@ -1,0 +1,118 @@
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>
+/// Bytes as files, in 256 folders by the first byte of the hash. A file is written beside its place, flushed to the
+/// disk and renamed, so that a crash leaves the whole file or none. A disk error is an <see cref="IOException"/>.
+/// </summary>
+internal sealed class FileBlobs(HubDatabase database) : IMediaBlobs
+{
+    private const int Buffer = 64 * 1024;
+    /// <summary>Files that one question asks for.</summary>
+    private const int Asked = 500;
+    /// <summary>Backups share this lock, and a sweep needs it alone.</summary>
+    private const string LockName = "hub.lock.media";
+
+    private readonly string _folder = Path.Combine(database.Folder, "media");
+
+    /// <summary>No process sweeps the folder until the answer is disposed of. Waits for a sweep that is under way.</summary>
+    public static async Task<IDisposable> KeepAsync(string data, CancellationToken cancellation)
+    {
+        FileStream? held;
+        while ((held = Lock(data, FileShare.Read)) is null)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, cancellation);
+        }
+
+        return held;
+    }
+
+    public async Task SaveAsync(string sha256, Stream content, CancellationToken cancellation)
+    {
+        var place = Place(sha256);
+        if (File.Exists(place))
+        {
+            File.SetLastWriteTimeUtc(place, DateTime.UtcNow);
+            return;
+        }
+
+        PrivateFiles.Create(_folder);
+        PrivateFiles.Create(Path.GetDirectoryName(place)!);
+        var temporary = $"{place}.{Guid.NewGuid():N}.tmp";
+        try
+        {
+            await using (var file = new FileStream(temporary, PrivateFiles.New(FileOptions.Asynchronous)))
+            {
+                await content.CopyToAsync(file, Buffer, cancellation);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(temporary, place, overwrite: true);
+        }
+        catch
+        {
+            File.Delete(temporary);
+            throw;
+        }
+    }
+
+    public Task<Stream?> OpenAsync(string sha256, CancellationToken cancellation)
+    {
+        try
+        {
+            return Task.FromResult<Stream?>(new FileStream(
+                Place(sha256), FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete, Buffer, useAsync: true));
+        }
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return Task.FromResult<Stream?>(null);
+        }
+    }
+
+    // A file that a crash left half written is named by no picture either.
+    public async Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation)
+    {
+        await using var alone = Lock(database.Folder, FileShare.None);
+        if (alone is null || !Directory.Exists(_folder))
+        {
+            return 0;
+        }
+
+        var gone = 0;
+        foreach (var some in new DirectoryInfo(_folder).EnumerateFiles("*", SearchOption.AllDirectories).Where(IsOld).Chunk(Asked))
+        {
+            var names = Array.ConvertAll(some, static file => file.Name);
+            var named = (await database.Query<string>($"select distinct sha256 from media where sha256 in {names}", cancellation)).ToHashSet();
+            foreach (var file in some.Where(file => !named.Contains(file.Name)))
+            {
+                // Looked at again: who saves the same picture just now makes its file young.
+                file.Refresh();
+                if (file.Exists && IsOld(file))
+                {
+                    file.Delete();
+                    gone++;
+                }
+            }
+        }
+
+        return gone;
+
+        bool IsOld(FileInfo file) => file.LastWriteTimeUtc < before.UtcDateTime;
+    }
+
+    private static FileStream? Lock(string data, FileShare share)
+    {
+        var path = Path.Combine(data, LockName);
+        try
+        {
+            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, share);
+        }
+        catch (IOException) when (File.Exists(path))
+        {
+            return null;
+        }
+    }
+
+    private string Place(string sha256) => Path.Combine(_folder, sha256[..2], sha256);
+}

@@ -1,0 +1,56 @@
+namespace Grains.Core;
+
+/// <summary>Sound or video that plays on both Android and iPhone: MP4 (H.264/AAC), M4A or MP3.</summary>
+public sealed record Recording(string ContentType, double Duration)
+{
+    public bool IsVideo => ContentType.StartsWith("video/", StringComparison.Ordinal);
+
+    /// <summary>Rounded, because encoders pad a recording by a frame or two.</summary>
+    public int Seconds => (int)Math.Clamp(Math.Round(Duration), 1, int.MaxValue);
+
+    /// <summary>Erases where a camera says the video was taken, which is often the member's home.</summary>
+    public static void RemoveLocation(Stream file)
+    {
+        try
+        {
+            new Mp4Probe(file).RemoveLocation();
+        }
+        catch (InvalidDataException)
+        {
+            // Not MP4, or damaged. Whether it is accepted is decided elsewhere.
+        }
+    }
+
+    /// <summary>
+    /// Opus or Vorbis in WebM or Ogg, which voice messages may also be. A browser writes these as a stream that tells no length, so the
+    /// duration is 0. Null for any other file.
+    /// </summary>
+    public static Recording? ProbeStreamedVoice(Stream file)
+    {
+        Span<byte> head = stackalloc byte[1024];
+        file.Position = 0;
+        head = head[..file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+        return head switch
+        {
+            [0x1A, 0x45, 0xDF, 0xA3, ..] when head.IndexOf("webm"u8) >= 0 && head.IndexOf("V_VP"u8) < 0 => new("audio/webm", 0),
+            _ when head.StartsWith("OggS"u8) && (head.IndexOf("OpusHead"u8) >= 0 || head.IndexOf("vorbis"u8) >= 0) => new("audio/ogg", 0),
+            _ => null,
+        };
+    }
+
+    /// <summary>Reads the format, codecs and length from the file's structure, without decoding it. Null for any other or a damaged file.</summary>
+    public static Recording? Probe(Stream file)
+    {
+        try
+        {
+            Span<byte> start = stackalloc byte[8];
+            file.Position = 0;
+            file.ReadExactly(start);
+            return start.EndsWith("ftyp"u8) ? new Mp4Probe(file).Read() : Mp3Probe.Read(file);
+        }
+        catch (Exception error) when (error is EndOfStreamException or InvalidDataException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,123 @@
+using System.Globalization;
+using Dapper;
+using Storage;
+using Storage.Audit;
+
+namespace Grains.Core;
+
+/// <summary>One kind of data as operators see it.</summary>
+/// <param name="Since">The day of the oldest that is kept; absent if there is none.</param>
+/// <param name="Due">What the next run will delete.</param>
+/// <param name="Range">Absent: operators cannot change the time.</param>
+/// <param name="Changed">Absent: it has the default, or follows another policy.</param>
+public sealed record KeptLine(DataKind Kind, Kept Kept, DateOnly? Since, long Due, DayRange? Range, RetentionPolicy? Changed);
+
+[method: ExplicitConstructor]
+public sealed record RetentionRun(DateTimeOffset EndedAt, long Deleted);
+
+/// <summary>数据保留.</summary>
+/// <param name="NextAt">In the past: the run is under way, or waits for gatherings to calm down.</param>
+/// <param name="Audit">Kinds of audit entries that lose their content; the chain itself stays.</param>
+public sealed record RetentionView(KeptLine[] Kinds, RetentionRun? Last, DateTimeOffset NextAt, IReadOnlyList<AuditPolicy> Audit, HeldData[] Held);
+
+/// <summary>
+/// Deletes what has expired, once a day and in small steps. It keeps no place: whatever stops it, the next try finds what is left.
+/// So several processes may run it at once.
+/// </summary>
+public sealed class RetentionJob(
+    HubDatabase database, IEnumerable<IExpiring> features, RetentionPolicies policies, CleanUp cleanUp, AuditRetention audit, HubCalendar calendar, TimeProvider clock) : IFeature
+{
+    private static readonly TimeOnly Hour = new(3, 0);
+    /// <summary>A gathering is at its peak from this long before it opens until it has been quiet for as long.</summary>
+    private static readonly TimeSpan Calm = TimeSpan.FromMinutes(10);
+
+    /// <summary>Answers how much today's run deleted. Null: it is done already, or has given way to a gathering and is still due.</summary>
+    public async Task<long?> RunIfDue(CancellationToken cancellation = default)
+    {
+        var day = DayOf(clock.Now());
+        if (await HasRun(day) || await Run(cancellation) is not { } deleted)
+        {
+            return null;
+        }
+
+        await database.Execute($"insert into retention_run (day, ended_at, deleted) values ({day}, {clock.Now()}, {deleted}) on conflict do nothing", cancellation);
+        return deleted;
+    }
+
+    public async Task<RetentionView> Read(CancellationToken cancellation = default)
+    {
+        var (now, day) = (clock.Now(), DayOf(clock.Now()));
+        var next = calendar.At(await HasRun(day) ? day.AddDays(1) : day, Hour);
+        var (changed, lines) = (await policies.Changed(), new List<KeptLine>());
+        foreach (var kind in (await Expiries(next > now ? next : now)).GroupBy(static it => it.Kind))
+        {
+            var (days, due) = (new List<DateOnly?>(), 0L);
+            foreach (var part in kind)
+            {
+                var oldest = await database.First<string>($"select cast(({part.Oldest}) as text)", cancellation);
+                days.Add(long.TryParse(oldest, out var moment) ? calendar.DateOf(moment.Moment()) : DateOnly.TryParse(oldest, CultureInfo.InvariantCulture, out var date) ? date : null);
+                due += await database.First<long>(part.Due, cancellation);
+            }
+
+            lines.Add(new KeptLine(kind.Key, kind.First().Kept, days.Min(), due, RetentionPolicies.RangeOf(kind.Key), changed.FirstOrDefault(it => it.Kind == kind.Key)));
+        }
+
+        var last = await database.First<RetentionRun>($"select ended_at, deleted from retention_run order by day desc limit 1", cancellation);
+        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation), await new RetentionHolds(database).Read(now));
+    }
+
+    /// <summary>Deletes all of one kind that has expired at that moment, whatever else goes on.</summary>
+    internal async Task Delete(DataKind kind, DateTimeOffset now)
+    {
+        foreach (var part in (await Expiries(now)).Where(it => it.Kind == kind))
+        {
+            while (await part.Step() > 0)
+            {
+                // Until nothing is left.
+            }
+        }
+    }
+
+    private async Task<long?> Run(CancellationToken cancellation)
+    {
+        var deleted = 0L;
+        // Files go last, so that they go on the same day as the rows that named them.
+        Func<Task<int>>[] steps =
+        [
+            .. (await Expiries(clock.Now())).Select(static it => it.Step),
+            async () => (int)await audit.ApplyAsync(cancellation),
+            async () => (await cleanUp.RunAsync(cancellation)).Uploads,
+        ];
+        foreach (var step in steps)
+        {
+            for (var some = 1; some > 0; deleted += some)
+            {
+                if (await IsPeak(cancellation))
+                {
+                    return null;
+                }
+
+                some = await step();
+            }
+        }
+
+        return deleted;
+    }
+
+    private async Task<bool> IsPeak(CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        return await database.First<long>($"""
+            select count(*) from gathering g
+            where (g.state = 'Planned' and g.opens_at between {now - Calm} and {now + Calm})
+                or (g.state = 'Open' and exists (select 1 from message m where m.gathering = g.id and m.seq = g.head and m.at > {now - Calm}))
+            """, cancellation) > 0;
+    }
+
+    private async Task<IEnumerable<Expiry>> Expiries(DateTimeOffset now) =>
+        (await Task.WhenAll(features.Select(feature => feature.Expiries(now)))).SelectMany(static parts => parts).OrderBy(static it => it.Kind);
+
+    private DateOnly DayOf(DateTimeOffset now) => calendar.DateOf(now - Hour.ToTimeSpan());
+
+    private async Task<bool> HasRun(DateOnly day) => await database.First<long>($"select count(*) from retention_run where day = {day}") > 0;
+}

@@ -1,0 +1,79 @@
+using Grains.Organisation;
+
+namespace Grains.Core;
+
+/// <summary>Who may import, export and correct data about others, and who reads the audit. Asked by every such command.</summary>
+public static class DataRights
+{
+    private static readonly Role[] Keepers = [Role.Secretary, Role.Deputy, Role.Organisation];
+
+    /// <summary>Keeps the rolls of a node and below: import, export, corrections.</summary>
+    public static Refusal? AskRolls(Actor actor, string nodePath) => Holds(actor, nodePath, Keepers) ? null : Rulebook.DataRolls;
+
+    /// <summary>Sees registration numbers of others: who answers for the rolls.</summary>
+    public static Refusal? AskNumbers(Actor actor, string nodePath) =>
+        Holds(actor, nodePath, Role.Secretary, Role.Organisation) ? null : Rulebook.DataNumbers;
+
+    /// <summary>Reads the audit of a node and below.</summary>
+    public static Refusal? AskAudit(Actor actor, string nodePath) =>
+        Holds(actor, nodePath, Role.Secretary, Role.Discipline) ? null : Rulebook.DataAudit;
+
+    /// <summary>
+    /// Decides a correction of a member of the node; never one's own. What a vote hangs on (category, relation) is for
+    /// an office above the member's own organisation, except at the root, above which there is none.
+    /// </summary>
+    public static Refusal? AskCorrection(Actor actor, string member, NodeKind kind, string nodePath, bool standing)
+    {
+        if (actor.Member == member)
+        {
+            return Rulebook.CorrectionOwn;
+        }
+
+        return AskRolls(actor, nodePath) ?? (standing ? AskStanding(actor, kind, nodePath) : null);
+    }
+
+    /// <summary>
+    /// Decides what a vote hangs on, for people of the node: who is registered there, and as what. An office above the branch
+    /// does, also for a group of the branch; the root's own officers where there is none above.
+    /// </summary>
+    public static Refusal? AskStanding(Actor actor, NodeKind kind, string nodePath)
+    {
+        var branchPath = kind == NodeKind.Group ? TreeRules.Above(nodePath) ?? nodePath : nodePath;
+        var isRoot = branchPath.AsSpan().Count('/') == 2;
+        return actor.Offices.Any(office => Keepers.Contains(office.Role) && (isRoot || office.Path != branchPath)
+            && branchPath.StartsWith(office.Path, StringComparison.Ordinal))
+            ? null
+            : Rulebook.CorrectionAbove;
+    }
+
+    /// <summary>
+    /// Decides whether people vote whose relation is elsewhere: an office above the node and above the branch. A branch
+    /// founds its groups and brings in their guests itself, and would else give them votes too.
+    /// </summary>
+    public static Refusal? AskVotes(Actor actor, NodeKind kind, string nodePath) =>
+        Rights.AskSuperior(actor, nodePath) ?? (AskStanding(actor, kind, nodePath) is null ? null : Rulebook.SuperiorOnly);
+
+    /// <summary>Paths of the nodes whose rolls the actor keeps.</summary>
+    public static IReadOnlyList<string> Rolls(Actor actor) => PathsOf(actor, Keepers);
+
+    /// <summary>Paths of the nodes whose audit the actor reads.</summary>
+    public static IReadOnlyList<string> Audits(Actor actor) => PathsOf(actor, Role.Secretary, Role.Discipline);
+
+    // Whoever leads what members founded themselves keeps nobody's data: those people's files are their branches'.
+    private static bool Holds(Actor actor, string nodePath, params ReadOnlySpan<Role> roles)
+    {
+        foreach (var office in actor.Offices)
+        {
+            if (roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path) && nodePath.StartsWith(office.Path, StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private static List<string> PathsOf(Actor actor, params Role[] roles) =>
+        [.. actor.Offices.Where(office => roles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path))
+            .Select(static office => office.Path).Distinct().Order(StringComparer.Ordinal)];
+}

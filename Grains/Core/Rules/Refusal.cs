@@ -1,0 +1,20 @@
+namespace Grains.Core;
+
+/// <summary>
+/// Why a command was refused: a stable rule id a client may branch on, and one plain sentence in each language
+/// that it may show as it stands. Holds no personal datum, except the name that <see cref="After"/> adds.
+/// </summary>
+/// <param name="Status">Of the HTTP answer.</param>
+[GenerateSerializer, Immutable, Alias("refusal")]
+public sealed record Refusal(
+    [property: Id(0)] string Rule,
+    [property: Id(1)] string Zh,
+    [property: Id(2)] string En,
+    [property: Id(3)] int Status = 409)
+{
+    /// <summary>For the second of two officers who did the same thing.</summary>
+    public Refusal After(string? first) => first is null ? this : And($"先办理的是{first}。", $"{first} was first.");
+
+    /// <summary>With one more sentence, about this very request.</summary>
+    public Refusal And(string zh, string en) => this with { Zh = Zh + zh, En = $"{En} {en}" };
+}

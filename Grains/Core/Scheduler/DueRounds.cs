@@ -1,0 +1,61 @@
+using Microsoft.Extensions.Logging;
+
+namespace Grains.Core;
+
+/// <summary>Gives each source its turn. One that throws tries again in the next round, and one that is still busy is left out.</summary>
+internal sealed partial class DueRounds(IEnumerable<IDueSource> sources, ILogger log)
+{
+    /// <summary>Most sources finish within this time, so a round uses only a few database connections at once.</summary>
+    private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(20);
+
+    private readonly Runner[] _runners = [.. sources.Select(source => new Runner(source, log))];
+
+    /// <summary>Ends when every source that is free has been started.</summary>
+    public async Task Next(IGrainFactory grains, DateTimeOffset now)
+    {
+        foreach (var runner in _runners.Where(static it => it.Turn.IsCompleted))
+        {
+            runner.Turn = Task.Run(() => runner.Run(grains, now));
+            await Task.WhenAny(runner.Turn, Task.Delay(HeadStart));
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Source} could not do what is due; it tries again")]
+    private static partial void LogFailed(ILogger log, string source, Exception fault);
+
+    private sealed class Runner(IDueSource source, ILogger log)
+    {
+        private bool _recounted;
+        private bool _failing;
+
+        public Task Turn { get; set; } = Task.CompletedTask;
+
+        public async Task Run(IGrainFactory grains, DateTimeOffset now)
+        {
+            _recounted = _recounted || await Try(source.RecountDeadlines);
+            if (await Try(() => source.Wake(grains, now, CancellationToken.None)) && _recounted)
+            {
+                _failing = false;
+            }
+        }
+
+        private async Task<bool> Try(Func<Task> work)
+        {
+            try
+            {
+                await work();
+                return true;
+            }
+            catch (Exception fault)
+            {
+                if (!_failing)
+                {
+                    LogFailed(log, source.GetType().Name, fault);
+                }
+
+                _failing = true;
+                return false;
+            }
+        }
+    }
+}

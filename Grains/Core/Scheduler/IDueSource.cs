@@ -1,0 +1,10 @@
+namespace Grains.Core;
+
+/// <summary>Work other than gatherings that starts on time: finds what is due and starts it, without waiting for it to finish.</summary>
+public interface IDueSource
+{
+    Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation);
+
+    /// <summary>Runs before the first turn, because holidays may have been entered since the hub last ran.</summary>
+    Task RecountDeadlines() => Task.CompletedTask;
+}

@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using ExcelNumberFormat;
+
+namespace Grains.Core;
+
+/// <summary>
+/// How a cell shows a number: 2005.1 as 2005.10, 123 as 000123. Dates come out as <c>2016-03-01</c> whatever their format,
+/// or as <c>2016-03</c> where it shows no day.
+/// </summary>
+internal sealed partial class CellFormat
+{
+    /// <summary>Excel's own limit.</summary>
+    private const int CodeMost = 255;
+    /// <summary>A spreadsheet keeps so many digits of a number.</summary>
+    private const double WholeMost = 1e15;
+    /// <summary>The serial of 1 January 10000.</summary>
+    private const double SerialEnd = 2_958_466;
+    private const int DaysTo1904 = 1_462;
+
+    private readonly NumberFormat? _number;
+    private readonly string? _date;
+
+    private CellFormat(string code)
+    {
+        var signs = Literal().Replace(code, "").ToUpperInvariant();
+        if (code.Length > CodeMost || signs.Contains("GENERAL", StringComparison.Ordinal) || signs.Contains("E+", StringComparison.Ordinal))
+        {
+            return;
+        }
+
+        if (signs.AsSpan().ContainsAny('Y', 'D'))
+        {
+            _date = signs.Contains('D', StringComparison.Ordinal) ? "yyyy-MM-dd" : signs.Contains('M', StringComparison.Ordinal) ? "yyyy-MM" : "yyyy";
+        }
+        else if (signs.AsSpan().ContainsAny('0', '#') && new NumberFormat(code) is { IsValid: true, IsDateTimeFormat: false, IsTimeSpanFormat: false } number)
+        {
+            _number = number;
+        }
+    }
+
+    public static CellFormat General { get; } = new("General");
+
+    /// <param name="code">Null for a format that is built in (ECMA-376, 18.8.30, with the ids of a Chinese Excel).</param>
+    public static CellFormat Of(int id, string? code) => new(code ?? id switch
+    {
+        1 => "0",
+        2 => "0.00",
+        3 or 5 or 6 or 37 or 38 or 41 or 42 => "#,##0",
+        4 or 7 or 8 or 39 or 40 or 43 or 44 => "#,##0.00",
+        9 => "0%",
+        10 => "0.00%",
+        17 or 27 or 36 or 50 or 52 or 57 => "yyyy-mm",
+        14 or 15 or 16 or 22 or (>= 28 and <= 31) or 51 or 53 or 54 or 58 => "yyyy-mm-dd",
+        _ => "General",
+    });
+
+    /// <summary>All digits of a number. Beyond fifteen a spreadsheet has rounded, and the check has to see that.</summary>
+    public static string Exact(double number) => Math.Abs(number) >= WholeMost ? number.ToString("0.#####E+00", CultureInfo.InvariantCulture)
+        : number == Math.Floor(number) ? number.ToString("F0", CultureInfo.InvariantCulture)
+        : number.ToString("G15", CultureInfo.InvariantCulture);
+
+    public string Show(DateTime moment) => moment.ToString(_date ?? "yyyy-MM-dd", CultureInfo.InvariantCulture);
+
+    public string Show(double number, bool from1904)
+    {
+        if (_date is not null && number + (from1904 ? DaysTo1904 : 0) is >= 1 and < SerialEnd and var serial)
+        {
+            return Show(DateTime.FromOADate(Math.Floor(serial)));
+        }
+
+        return _number is null || !(Math.Abs(number) < WholeMost) ? Exact(number) : _number.Format(number, CultureInfo.InvariantCulture).Trim();
+    }
+
+    /// <summary>Whether it may show fewer digits than the number has.</summary>
+    public bool MayRound(double number) => _number is not null && number != Math.Floor(number);
+
+    [GeneratedRegex("""  "[^"]*" | \[[^\]]*\] | [\\_*]. """, RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex Literal();
+}

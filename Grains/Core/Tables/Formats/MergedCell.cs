@@ -1,0 +1,38 @@
+namespace Grains.Core;
+
+/// <summary>A cell that is merged downwards. One that is merged to the right stays in its first column.</summary>
+internal readonly record struct MergedCell(int Column, int FirstLine, int LastLine)
+{
+    /// <summary>Repeats each merged cell in all its rows.</summary>
+    public static IEnumerable<TableRow> Fill(IEnumerable<TableRow> rows, IReadOnlyCollection<MergedCell> merged) =>
+        merged.Count == 0 ? rows : Fill(rows, merged.Where(static it => it.Column is >= 0 and < Table.ColumnsMost).ToLookup(static it => it.FirstLine));
+
+    private static IEnumerable<TableRow> Fill(IEnumerable<TableRow> rows, ILookup<int, MergedCell> merged)
+    {
+        var running = new Dictionary<int, (int LastLine, string Text, bool IsText)>();
+        foreach (var read in rows)
+        {
+            var row = read;
+            foreach (var (column, (lastLine, text, isText)) in running)
+            {
+                if (lastLine < row.Line)
+                {
+                    running.Remove(column);
+                    continue;
+                }
+
+                // What a merged cell covers is not shown, even where the file still holds it.
+                string[] cells = [.. row.Cells, .. Enumerable.Repeat("", Math.Max(0, column + 1 - row.Cells.Length))];
+                cells[column] = text;
+                row = row with { Cells = cells, Merged = row.Merged.With(column), Texts = isText ? row.Texts.With(column) : row.Texts };
+            }
+
+            foreach (var cell in merged[row.Line].Where(it => row[it.Column].Length is > 0 and <= Table.CellMost))
+            {
+                running[cell.Column] = (cell.LastLine, row[cell.Column], row.Texts.Has(cell.Column));
+            }
+
+            yield return row;
+        }
+    }
+}

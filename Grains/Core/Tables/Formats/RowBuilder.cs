@@ -1,0 +1,62 @@
+namespace Grains.Core;
+
+/// <summary>Gathers the cells of one row after another, for every form of workbook.</summary>
+internal sealed class RowBuilder
+{
+    private readonly List<string> _cells = new(16);
+    private ColumnSet _texts;
+    private Dictionary<int, string>? _unrounded;
+
+    /// <summary>Of the row that is being gathered.</summary>
+    public int Line { get; set; }
+
+    /// <summary>Characters of all cells so far.</summary>
+    public long Length { get; private set; }
+
+    /// <summary>A cell that the workbook holds as text.</summary>
+    public void Text(int column, string text)
+    {
+        Put(column, text);
+        _texts = _texts.With(column);
+    }
+
+    public void Number(int column, double number, CellFormat format, bool from1904 = false)
+    {
+        Put(column, format.Show(number, from1904));
+        if (format.MayRound(number))
+        {
+            (_unrounded ??= [])[column] = CellFormat.Exact(number);
+        }
+    }
+
+    /// <exception cref="TableException">It stands too far to the right.</exception>
+    public void Put(int column, string shown)
+    {
+        if (string.IsNullOrWhiteSpace(shown) || column < 0)
+        {
+            return;
+        }
+
+        if (column >= Table.ColumnsMost)
+        {
+            throw TableException.TooWide(Line);
+        }
+
+        while (_cells.Count <= column)
+        {
+            _cells.Add("");
+        }
+
+        _cells[column] = shown;
+        Length += shown.Length;
+    }
+
+    /// <summary>Ends the row; null where it is blank.</summary>
+    public TableRow? End(bool isHidden = false)
+    {
+        TableRow? row = _cells.Count == 0 ? null : new TableRow(Line, [.. _cells]) { IsHidden = isHidden, Texts = _texts, Unrounded = _unrounded };
+        _cells.Clear();
+        (_texts, _unrounded) = (default, null);
+        return row;
+    }
+}

@@ -1,0 +1,185 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml;
+
+namespace Grains.Core;
+
+/// <summary>One sheet of an XLSX file, unpacked again each time it is read.</summary>
+internal sealed partial class WorkbookSheet(ZipArchiveEntry part, List<string> shared, IReadOnlyList<CellFormat> styles, bool from1904)
+{
+    /// <summary>
+    /// Characters of all cells together: a few bytes of a sheet name a shared text again and again. In a roster they are
+    /// fewer than those of the sheet itself.
+    /// </summary>
+    private const long TextMost = 256L << 20;
+    private const int TextPerSign = 4;
+    /// <summary>A small sheet may still hold some long notes.</summary>
+    private const long TextLeast = 1L << 20;
+    private const int ScanBytes = 1 << 16;
+
+    /// <exception cref="InvalidDataException">It cannot be unpacked.</exception>
+    public Table Table(string name)
+    {
+        var (count, merged) = Scan();
+        return new Table(name, count, MergedCell.Fill(Rows(), merged));
+    }
+
+    /// <summary>Text as a workbook stores it, where <c>_x000D_</c> stands for a character that XML would lose.</summary>
+    public static string Unescaped(string text) => !text.Contains("_x", StringComparison.Ordinal) ? text
+        : Escape().Replace(text, static it => $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}");
+
+    // Merged cells are listed after the last row, and the number of rows nowhere. Searching the bytes for both takes a
+    // tenth of the time that parsing them would.
+    private (int Count, List<MergedCell> Merged) Scan()
+    {
+        using var stream = part.Open();
+        var (buffer, merged) = (new byte[Math.Min(ScanBytes, Math.Max(1_024, part.Length + 1))], new List<MergedCell>());
+        var (count, kept, isFilled, unpacked) = (0, 0, false, 0L);
+        for (int read; unpacked <= part.Length && (read = stream.ReadAtLeast(buffer.AsSpan(kept), buffer.Length - kept, false)) > 0; unpacked += read)
+        {
+            // A tag that the buffer cuts is kept for the next round.
+            var all = buffer.AsSpan(0, kept + read);
+            var whole = all[..(all.LastIndexOf((byte)'<') is var open and > 0 && all.Length == buffer.Length ? open : all.Length)];
+            for (var rest = whole; !rest.IsEmpty;)
+            {
+                var end = rest.IndexOf("row>"u8);
+                var row = end < 0 ? rest : rest[..end];
+                isFilled = isFilled || row.IndexOf("v>"u8) >= 0 || row.IndexOf("is>"u8) >= 0;
+                (count, isFilled) = end < 0 ? (count, isFilled) : (count + (isFilled ? 1 : 0), false);
+                rest = end < 0 ? [] : rest[(end + 1)..];
+            }
+
+            if (whole.IndexOf("mergeCell"u8) >= 0)
+            {
+                merged.AddRange(Merge().Matches(Encoding.Latin1.GetString(whole))
+                    .Select(static it => new MergedCell(Column(it.Groups[1].Value), Line(it.Groups[2]), Line(it.Groups[3])))
+                    .Where(static it => it.LastLine > it.FirstLine));
+            }
+
+            kept = all.Length - whole.Length;
+            all[whole.Length..].CopyTo(buffer);
+        }
+
+        return (count, merged);
+
+        static int Line(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
+    }
+
+    private IEnumerable<TableRow> Rows()
+    {
+        using var xml = Begin();
+        var builder = new RowBuilder();
+        while (Next(xml, builder) is { } row)
+        {
+            yield return row;
+        }
+    }
+
+    private WorkbookXml Begin()
+    {
+        try
+        {
+            return WorkbookTables.Xml(part, part.Length);
+        }
+        catch (Exception fault) when (fault is XmlException or InvalidDataException)
+        {
+            throw TableException.Broken(inner: fault);
+        }
+    }
+
+    private TableRow? Next(WorkbookXml xml, RowBuilder row)
+    {
+        var most = Math.Clamp(part.Length * TextPerSign, TextLeast, TextMost);
+        try
+        {
+            while (xml.Next())
+            {
+                if (!xml.Is("row"))
+                {
+                    continue;
+                }
+
+                row.Line = int.TryParse(xml.Own("r"), CultureInfo.InvariantCulture, out var told) && told > row.Line ? told : row.Line + 1;
+                var (isHidden, depth, column) = (xml.Own("hidden") is "1" or "true", xml.Depth, -1);
+                while (xml.Next(depth))
+                {
+                    if (xml.Is("c"))
+                    {
+                        column = xml.Own("r") is { } reference ? Column(reference) : column + 1;
+                        Cell(xml, row, column);
+                    }
+                }
+
+                if (row.End(isHidden) is { } filled)
+                {
+                    return row.Length <= most ? filled : throw TableException.Swollen(most, row.Line);
+                }
+            }
+
+            return null;
+        }
+        catch (Exception fault) when (fault is XmlException or InvalidDataException)
+        {
+            throw TableException.Broken(Math.Max(1, row.Line), fault);
+        }
+    }
+
+    private void Cell(WorkbookXml xml, RowBuilder row, int column)
+    {
+        var (kind, style, text, formula) = (xml.Own("t"), xml.Own("s"), "", "");
+        for (var depth = xml.Depth; xml.Next(depth);)
+        {
+            if (xml.Is("v") || xml.Is("is"))
+            {
+                text = xml.Text();
+            }
+            else if (xml.Is("f"))
+            {
+                formula = $"={xml.Text()}";
+            }
+        }
+
+        if (kind == "s")
+        {
+            row.Text(column, int.TryParse(text, CultureInfo.InvariantCulture, out var at) && at >= 0 && at < shared.Count ? shared[at] : "");
+        }
+        else if (kind is "inlineStr" or "str")
+        {
+            row.Text(column, Unescaped(text));
+        }
+        else if (kind is null or "n" && double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        {
+            var format = int.TryParse(style, CultureInfo.InvariantCulture, out var nth) && nth >= 0 && nth < styles.Count ? styles[nth] : null;
+            row.Number(column, number, format ?? CellFormat.General, from1904);
+        }
+        else
+        {
+            // A formula that no spreadsheet has worked out yet is shown as such, so that it does not pass for an empty cell.
+            row.Put(column, text.Length > 0 ? text : formula);
+        }
+    }
+
+    private static int Column(string reference)
+    {
+        var column = 0;
+        foreach (var sign in reference)
+        {
+            if (sign is < 'A' or > 'Z' || column > Core.Table.ColumnsMost)
+            {
+                break;
+            }
+
+            column = (column * 26) + (sign - 'A' + 1);
+        }
+
+        return Math.Max(0, column - 1);
+    }
+
+    [GeneratedRegex("""[<:]mergeCell\s+ref=["']([A-Z]{1,3})([0-9]{1,7}):[A-Z]{1,3}([0-9]{1,7})["']""")]
+    private static partial Regex Merge();
+
+    [GeneratedRegex("_x([0-9A-Fa-f]{4})_")]
+    private static partial Regex Escape();
+}

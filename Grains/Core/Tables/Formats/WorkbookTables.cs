@@ -1,0 +1,194 @@
+using System.Globalization;
+using System.IO.Compression;
+using System.Text;
+using System.Xml;
+
+namespace Grains.Core;
+
+/// <summary>
+/// The sheets of an XLSX file, read forwards through its parts: a row is held at a time, besides the table of shared
+/// texts. Formulas count as what they last came to. A small file may unpack to
+/// anything, so every part is counted while it is unpacked.
+/// </summary>
+internal sealed class WorkbookTables : IDisposable
+{
+    /// <summary>Unpacked size of all sheets together: a million people are some 400 MB.</summary>
+    private const long SheetsSizeMost = 512L << 20;
+    /// <summary>Unpacked size of the shared texts, of which all are held.</summary>
+    private const long SharedMost = 128L << 20;
+    /// <summary>Unpacked size of any other part, and of any part at all whatever its packed size.</summary>
+    private const long SmallMost = 16L << 20;
+    /// <summary>Beyond that a part unpacks to at most so many times its packed size; office files stay below twenty.</summary>
+    private const int RatioMost = 50;
+    /// <summary>Excel itself takes no more.</summary>
+    private const int StylesMost = 65_536;
+
+    private readonly ZipArchive _package;
+    private readonly Dictionary<string, ZipArchiveEntry> _parts;
+
+    private WorkbookTables(ZipArchive package)
+    {
+        _package = package;
+        _parts = package.Entries.DistinctBy(static entry => entry.FullName, StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(static entry => entry.FullName, StringComparer.OrdinalIgnoreCase);
+        Tables = Read();
+    }
+
+    public IReadOnlyList<Table> Tables { get; }
+
+    /// <exception cref="TableException">It is no workbook that can be read.</exception>
+    public static WorkbookTables Open(Stream stream)
+    {
+        ZipArchive? package = null;
+        try
+        {
+            package = new ZipArchive(stream, ZipArchiveMode.Read, leaveOpen: true);
+            return new WorkbookTables(package);
+        }
+        catch (Exception fault) when (fault is InvalidDataException or XmlException or IOException or FormatException or NotSupportedException)
+        {
+            package?.Dispose();
+            throw fault as TableException ?? TableException.Broken(inner: fault);
+        }
+    }
+
+    public void Dispose() => _package.Dispose();
+
+    /// <summary>Opens a part that may unpack to so much; what unpacks to more than the package says ends the reading.</summary>
+    internal static WorkbookXml Xml(ZipArchiveEntry part, long most)
+    {
+        Check(part.Length, part.CompressedLength, most);
+        return new WorkbookXml(new StreamReader(part.Open(), Encoding.UTF8), part.Length);
+    }
+
+    private static void Check(long size, long packed, long most)
+    {
+        most = Math.Min(most, Math.Max(SmallMost, packed * RatioMost));
+        if (size > most)
+        {
+            throw TableException.Swollen(most);
+        }
+    }
+
+    private List<Table> Read()
+    {
+        var name = Links("").Values.FirstOrDefault(static link => link.Type == "officeDocument").Part ?? "";
+        if (!_parts.TryGetValue(name, out var book) || name.StartsWith("word/", StringComparison.Ordinal) || name.EndsWith(".bin", StringComparison.Ordinal))
+        {
+            throw name.StartsWith("word/", StringComparison.Ordinal) ? TableException.Other(" Word 或 WPS 文字文档", "a Word document")
+                : name.EndsWith(".bin", StringComparison.Ordinal) ? TableException.Other(" XLSB 文件", "an XLSB file")
+                : _parts.ContainsKey("content.xml") ? TableException.Other(" OpenDocument 文件", "an OpenDocument file")
+                : TableException.Other("压缩包，里面不是工作簿", "an archive that is no workbook");
+        }
+
+        var links = Links(name);
+        var shared = Of("sharedStrings") is { } texts ? Shared(texts) : [];
+        var (sheets, from1904) = Sheets(book);
+        var styles = Of("styles") is { } formats ? Styles(formats) : [];
+        var tables = new List<Table>();
+        var (size, packed) = (0L, 0L);
+        foreach (var (title, id, isHidden) in sheets)
+        {
+            if (links.TryGetValue(id, out var link) && link.Type == "worksheet" && _parts.TryGetValue(link.Part, out var part))
+            {
+                (size, packed) = (size + part.Length, packed + part.CompressedLength);
+                Check(size, packed, SheetsSizeMost);
+                tables.Add(new WorkbookSheet(part, shared, styles, from1904).Table(title) with { IsHidden = isHidden });
+            }
+        }
+
+        return tables;
+
+        ZipArchiveEntry? Of(string type) => links.Values.FirstOrDefault(link => link.Type == type).Part is { } part ? _parts.GetValueOrDefault(part) : null;
+    }
+
+    /// <summary>What a part refers to, by id: the last word of the kind, and the other part's name.</summary>
+    private Dictionary<string, (string Type, string Part)> Links(string part)
+    {
+        var (folder, file) = part.LastIndexOf('/') is var cut and >= 0 ? (part[..(cut + 1)], part[(cut + 1)..]) : ("", part);
+        var links = new Dictionary<string, (string, string)>(StringComparer.Ordinal);
+        if (!_parts.TryGetValue($"{folder}_rels/{file}.rels", out var entry))
+        {
+            return links;
+        }
+
+        using var xml = Xml(entry, SmallMost);
+        var from = new Uri("part:///" + folder);
+        while (xml.Next())
+        {
+            if (xml.Is("Relationship") && xml["TargetMode"] != "External" && xml["Id"] is { } id && xml["Target"] is { } target && xml["Type"] is { } type)
+            {
+                links[id] = (type[(type.LastIndexOf('/') + 1)..], Uri.UnescapeDataString(new Uri(from, target).AbsolutePath).TrimStart('/'));
+            }
+        }
+
+        return links;
+    }
+
+    private static (List<(string Name, string Id, bool IsHidden)> Sheets, bool From1904) Sheets(ZipArchiveEntry book)
+    {
+        var (sheets, from1904) = (new List<(string, string, bool)>(), false);
+        using var xml = Xml(book, SmallMost);
+        while (xml.Next())
+        {
+            if (xml.Is("workbookPr"))
+            {
+                // Excel adds a second element of this name, which says nothing about dates.
+                from1904 |= xml["date1904"] is "1" or "true";
+            }
+            else if (xml.Is("sheet") && xml["id"] is { } id)
+            {
+                sheets.Add((xml["name"] ?? "", id, xml["state"] is not (null or "visible")));
+                if (sheets.Count > TableFile.SheetsMost)
+                {
+                    throw TableException.TooManySheets(TableFile.SheetsMost);
+                }
+            }
+        }
+
+        return (sheets, from1904);
+    }
+
+    private static List<string> Shared(ZipArchiveEntry part)
+    {
+        var texts = new List<string>();
+        using var xml = Xml(part, SharedMost);
+        while (xml.Next())
+        {
+            if (xml.Is("si"))
+            {
+                texts.Add(WorkbookSheet.Unescaped(xml.Text()));
+            }
+        }
+
+        return texts;
+    }
+
+    /// <summary>The format of each style, by the number with which cells name it.</summary>
+    private static List<CellFormat> Styles(ZipArchiveEntry part)
+    {
+        var (codes, formats, styles) = (new Dictionary<int, string?>(), new Dictionary<int, CellFormat>(), new List<CellFormat>());
+        using var xml = Xml(part, long.MaxValue);
+        while (xml.Next())
+        {
+            if (xml.Is("numFmt"))
+            {
+                codes.TryAdd(Id(xml), xml["formatCode"]);
+            }
+            else if (xml.Is("cellXfs"))
+            {
+                for (var depth = xml.Depth; xml.Next(depth);)
+                {
+                    if (xml.Is("xf") && styles.Count < StylesMost && Id(xml) is var id)
+                    {
+                        styles.Add(formats.TryGetValue(id, out var known) ? known : formats[id] = CellFormat.Of(id, codes.GetValueOrDefault(id)));
+                    }
+                }
+            }
+        }
+
+        return styles;
+
+        static int Id(WorkbookXml xml) => int.TryParse(xml["numFmtId"], CultureInfo.InvariantCulture, out var id) ? id : 0;
+    }
+}

@@ -1,0 +1,46 @@
+namespace Grains.Core;
+
+/// <summary>What somebody has decided in the preview. It is sent with the file each time; the hub keeps nothing between two.</summary>
+public sealed record TableChoices
+{
+    public static TableChoices None { get; } = new();
+
+    /// <summary>Of a roster: the organisation for people without a branch, and above new branches.</summary>
+    public string? Under { get; init; }
+
+    /// <summary>Of two for the same column the later counts.</summary>
+    public ColumnChoice[] Columns { get; init; } = [];
+
+    public SheetChoice[] Sheets { get; init; } = [];
+
+    public CellChoice[] Cells { get; init; } = [];
+
+    /// <summary>Lines that are left out.</summary>
+    public LineChoice[] Lines { get; init; } = [];
+
+    /// <summary>One value for every record of a sheet that has no such column, by the id of the field.</summary>
+    public Dictionary<string, string> Values { get; init; } = [];
+}
+
+/// <summary>A column, by its heading in every sheet or by its place in one, and what it is to be read as.</summary>
+/// <param name="Column">From 0.</param>
+/// <param name="Field">Absent: it is not read.</param>
+public sealed record ColumnChoice(string? Heading = null, string? Sheet = null, int? Column = null, string? Field = null)
+{
+    /// <summary>Reads <c>联系人=姓名</c>, or <c>职务=</c> for a column that is left out; null where it names no field.</summary>
+    public static ColumnChoice? Parse(string text, TableKind kind) => text.Split('=', StringSplitOptions.TrimEntries) switch
+    {
+        [{ Length: > 0 } heading, ""] => new ColumnChoice(heading),
+        [{ Length: > 0 } heading, var name] when kind.Field(name) is { } field => new ColumnChoice(heading, Field: field.Id),
+        _ => null,
+    };
+}
+
+/// <param name="Read">False leaves it out; true also reads a hidden one.</param>
+/// <param name="Page">Which of its records the preview shows, from 0.</param>
+public sealed record SheetChoice(string Sheet, bool? Read = null, int? Page = null);
+
+/// <summary>A cell that was corrected.</summary>
+public sealed record CellChoice(string Sheet, int Line, int Column, string Text);
+
+public sealed record LineChoice(string Sheet, int Line);

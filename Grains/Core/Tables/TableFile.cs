@@ -1,0 +1,71 @@
+namespace Grains.Core;
+
+/// <summary>
+/// A file of tables, recognised by its content and never by its name. XLSX is read row by row; the other forms are held in
+/// memory. An import goes on with a <see cref="TableReading"/>.
+/// </summary>
+public sealed class TableFile(string form, IReadOnlyList<Table> tables, IDisposable? owner = null) : IDisposable
+{
+    /// <summary>A province of 260,000 members is some 30 MB as text and 15 MB as a workbook.</summary>
+    public const long BytesMost = 256L << 20;
+
+    /// <summary>A committee may keep a sheet for each of its branches.</summary>
+    public const int SheetsMost = 1_000;
+
+    /// <summary><c>XLSX</c>, <c>XLS</c> (also for WPS's ET), <c>HTML</c>, <c>XML</c>, or the encoding of delimited text.</summary>
+    public string Form => form;
+
+    public IReadOnlyList<Table> Tables => tables;
+
+    /// <summary>Delimited text.</summary>
+    public static TableFile Of(string text, string encoding = "UTF-8") => new(encoding, [DelimitedText.Table(text)]);
+
+    /// <param name="stream">Seekable; stays the caller's, and open as long as this.</param>
+    /// <exception cref="TableException">It holds no table that can be read.</exception>
+    public static TableFile Open(Stream stream)
+    {
+        if (stream.Length > BytesMost)
+        {
+            throw TableException.TooLarge(BytesMost);
+        }
+
+        Span<byte> head = stackalloc byte[8];
+        stream.Position = 0;
+        head = head[..stream.ReadAtLeast(head, head.Length, throwOnEndOfStream: false)];
+        stream.Position = 0;
+        if (head.StartsWith("PK\u0003\u0004"u8))
+        {
+            var workbook = WorkbookTables.Open(stream);
+            return new TableFile("XLSX", workbook.Tables, workbook);
+        }
+
+        RefuseOthers(head);
+        var bytes = new byte[stream.Length];
+        stream.ReadExactly(bytes);
+        if (BinaryWorkbook.Begins(head))
+        {
+            return new TableFile("XLS", BinaryWorkbook.Read(bytes));
+        }
+
+        var (text, encoding) = TableText.Decode(bytes);
+        return HtmlTables.IsArchive(text) ? new TableFile("HTML", HtmlTables.ReadArchive(bytes))
+            : XmlWorkbook.Is(text) ? new TableFile("XML", XmlWorkbook.Read(text))
+            : HtmlTables.Is(text) ? new TableFile("HTML", [HtmlTables.Read(text)])
+            : Of(text, encoding);
+    }
+
+    public void Dispose() => owner?.Dispose();
+
+    private static void RefuseOthers(ReadOnlySpan<byte> head)
+    {
+        if (head.StartsWith("%PDF-"u8))
+        {
+            throw TableException.Other(" PDF 文件", "a PDF file");
+        }
+
+        if (head is [0x89, (byte)'P', (byte)'N', (byte)'G', ..] or [0xFF, 0xD8, 0xFF, ..])
+        {
+            throw TableException.Other("图片", "a picture");
+        }
+    }
+}

@@ -1,0 +1,8 @@
+namespace Grains.Core;
+
+/// <summary>Moments as clients send them: Unix milliseconds.</summary>
+public static class Moments
+{
+    /// <summary>From 1970 up to the year 9999, which is what a moment can hold.</summary>
+    public static bool Is(long milliseconds) => milliseconds is >= 0 and < 253_402_300_800_000;
+}

@@ -1,0 +1,51 @@
+using Grains.Admin;
+using Microsoft.Extensions.Logging;
+using Storage;
+
+namespace Grains.Dues;
+
+/// <summary>Starts the work that is due. Each kind runs on its own, so a slow provider or a new month holds up nothing else.</summary>
+public sealed partial class DuesClock(
+    HubDatabase database, Orders orders, Refunds refunds, Statements statements, Billing billing, BranchMoves moves, RestoreHold hold, ILogger<DuesClock> logger)
+    : IFeature, IDueSource
+{
+    private readonly Dictionary<string, Task> _running = [];
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        if (await database.First<string>($"select node from books limit 1", cancellation) is null)
+        {
+            return;
+        }
+
+        Start(nameof(billing), billing.Run);
+        Start(nameof(moves), moves.Follow);
+        if (await hold.IsOn())
+        {
+            return;
+        }
+
+        var restarted = !_running.ContainsKey(nameof(refunds));
+        foreach (var channel in Merchants.Channels)
+        {
+            Start($"{channel}", () => orders.QueryDue(channel, all: restarted));
+        }
+
+        Start(nameof(refunds), refunds.SendDue);
+        Start(nameof(statements), statements.FetchDue);
+    }
+
+    private void Start(string name, Func<Task> work)
+    {
+        var last = _running.GetValueOrDefault(name, Task.CompletedTask);
+        if (last.Exception is { } fault)
+        {
+            LogFailed(fault, name);
+        }
+
+        _running[name] = last.IsCompleted ? Task.Run(work) : last;
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Dues: {Work} failed and will be tried again")]
+    private partial void LogFailed(Exception fault, string work);
+}

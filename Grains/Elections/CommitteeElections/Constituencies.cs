@@ -1,0 +1,73 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Elections;
+
+/// <summary>A person on a ballot or in a result.</summary>
+[method: ExplicitConstructor]
+public sealed record Nominee(string Member, string Name);
+
+/// <summary>A step that needs nothing but the press of a button.</summary>
+public sealed record Proceed(string? RequestId);
+
+/// <summary>A step that needs a reason of at most 200 characters.</summary>
+public sealed record GiveReason(string? RequestId, string? Reason)
+{
+    private const int MaxLength = 200;
+
+    /// <summary>Null if the text is too long, or missing although it is required.</summary>
+    internal static string? Clean(string? typed, bool required = true)
+    {
+        var text = PlainText.Clean(typed);
+        return PlainText.CodePoints(text) > MaxLength || (required && text.Length == 0) ? null : text;
+    }
+}
+
+/// <summary>An organisation that elects or evaluates, and what one person is to it.</summary>
+public sealed record Constituency(NodeRow Node, Actor By)
+{
+    public bool IsBranch => Node.Kind is NodeKind.Branch or NodeKind.JointBranch;
+
+    public bool IsOnRoster => By.Path.StartsWith(Node.Path, StringComparison.Ordinal);
+
+    public bool IsMember => IsOnRoster && Rights.IsPartyMember(By.Category);
+
+    public bool IsOnCommittee => By.Offices.Any(office => office.Node == Node.Id && !Rights.IsPostOfWork(office.Role));
+
+    /// <summary>The root's level above is outside the hub, so the root's own officers record what it decides.</summary>
+    public bool IsAbove => Rights.AskAppoint(By, Role.Secretary, Node.Kind, Node.Path) is null;
+
+    /// <summary>The level above can step in, because a new branch has no committee yet.</summary>
+    public bool Organises => IsOnCommittee || IsAbove;
+
+    public bool Sees => Rights.Belongs(By, Node.Path) || Organises;
+}
+
+/// <summary>Finds constituencies and their people.</summary>
+public sealed class Constituencies(HubDatabase database, IOrganisationStore organisation, PrivacyService privacy) : IFeature
+{
+    /// <summary>A group elects and evaluates as part of its branch, so its id finds the branch.</summary>
+    public async Task<Constituency?> Find(Actor by, string id) => await organisation.Node(id, default) switch
+    {
+        { Kind: NodeKind.Group, Parent: { } branch } => await Find(by, branch),
+        { } node when !OutsideTree.IsOutside(node.Path) => new Constituency(node, by),
+        _ => null,
+    };
+
+    public Task<IReadOnlyList<string>> PartyMembers(NodeRow node) => database.Query<string>(PartyMembersOf(node));
+
+    /// <summary>The members who hide their membership from this reader.</summary>
+    internal async Task<HashSet<string>> Hidden(Constituency unit, IEnumerable<string> members)
+    {
+        // Groups do not divide a constituency: everybody counts as being on one roster.
+        var reader = unit.By with { Path = unit.Node.Path };
+        return unit is { IsBranch: true, IsOnCommittee: true } ? []
+            : [.. (await privacy.OfAsync([.. members])).Where(it => !Privacy.Shows(reader, new Subject(it.Key, unit.Node.Path), it.Value)).Select(static it => it.Key)];
+    }
+
+    /// <summary>Everybody on the roster of the node or below it, as <c>m</c>. Further conditions can follow.</summary>
+    internal static Sql Roster(NodeRow node) => $"member m join node n on n.id = m.node where n.path >= {node.Path} and n.path < {Paths.End(node.Path)}";
+
+    internal static Sql PartyMembersOf(NodeRow node) => $"select m.id from {Roster(node)} and m.category in ('Full', 'Probationary', 'Disciplined')";
+}

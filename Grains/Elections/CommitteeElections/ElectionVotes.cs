@@ -1,0 +1,102 @@
+using Grains.Gatherings;
+using Grains.Organisation;
+
+namespace Grains.Elections;
+
+/// <summary>The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so far.</summary>
+public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
+{
+    public const string Method = "election.method";
+    public const string Ballot = "election.ballot";
+    public const string Reduce = "election.reduce";
+    private static readonly string[] Topics = [Method, Ballot, Reduce];
+
+    public bool Handles(string topic) => Topics.Contains(topic);
+
+    public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => await Find(meeting) switch
+    {
+        var election when election is null || election.Id != asked.Subject => Rulebook.ElectionNotReady,
+        { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } => Rulebook.ElectionOnPaper,
+        var election => Word(election!, meeting, asked.Topic),
+    };
+
+    public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)
+    {
+        // The title names everything that was put to the vote, so it differs if the election has moved on.
+        if (await Find(meeting) is not { Current: { } race } election || election.Id != vote.Subject || Word(election, meeting, vote.Topic).Motion?.Title != vote.Title)
+        {
+            return new Conclusion(Rulebook.ElectionChanged);
+        }
+
+        var counted = vote.Topic == Ballot ? race.After(vote.Result!.Lines, vote.Needed) : null;
+        var next = vote switch
+        {
+            { Topic: Method, Passed: true } => election with { Method = election.Method! with { AdoptedIn = meeting.Charter.Id } },
+            { Topic: Reduce, Passed: true } => election.With(race with { Seats = race.Elected.Length }, meeting.Now),
+            _ => election.With(counted ?? race, meeting.Now),
+        };
+        return new Conclusion(ElectionStore.Save(next).Then(await store.TellAbove(next, meeting.Charter.NodePath, meeting.Now)))
+        {
+            Elected = Ids(counted?.Elected.Except(race.Elected) ?? []),
+            Tied = Ids(counted?.Tied ?? []),
+        };
+    }
+
+    private async Task<Election?> Find(Meeting meeting) =>
+        meeting.Charter.Type == GatheringType.BranchMeeting && await store.Running(meeting.Charter.Node) is { Stage: ElectionStage.Voting } election ? election : null;
+
+    private static Proposal Word(Election election, Meeting meeting, string topic)
+    {
+        if (election is not { Method: { } method, Current: { } race })
+        {
+            return Rulebook.ElectionScrutineers;
+        }
+
+        var adopted = method.AdoptedIn == meeting.Charter.Id;
+        return topic switch
+        {
+            Method => adopted ? Rulebook.ElectionStage : Adoption(method),
+            _ when !adopted => Rulebook.ElectionMethod,
+            Reduce => election.MayReduce(race) ? Reduction(election, race) : Rulebook.ElectionReduce,
+            _ => NextBallot(election, race, meeting),
+        };
+    }
+
+    private static Motion Adoption(ElectionMethod method)
+    {
+        var title = $"选举办法（{(method.OnPhones ? "手机" : "纸质")}无记名投票）和监票人";
+        return new Motion($"{title}：{string.Join('、', method.Scrutineers.Select(static it => it.Name))}", VoteRule.Resolution)
+        {
+            HallTitle = title,
+            Scrutineers = Ids(method.Scrutineers),
+        };
+    }
+
+    private static Motion Reduction(Election election, Race race) => new($"{RosterPost.Word(race.Role)}名额由 {race.Seats} 名减为 {race.Elected.Length} 名", VoteRule.Election)
+    {
+        Majority = Majority.HalfOfPresent,
+        Voters = election.Voters(race),
+        Scrutineers = Ids(election.Method!.Scrutineers),
+    };
+
+    private static Proposal NextBallot(Election election, Race race, Meeting meeting)
+    {
+        var eligible = meeting.Roster.Where(static line => line is { Eligible: true, Granted: false }).Select(static line => line.Member);
+        Candidate[] candidates = [.. election.Standing(race).IntersectBy(eligible, static it => it.Member).Select(static it => new Candidate(it.Member, it.Name))];
+        var (runoff, voters) = (race.Tied.Length > 0, election.Voters(race));
+        var round = race.Ballots == 0 ? "" : $"（第 {race.Ballots + 1} 轮，{(runoff ? "票数相等重新投票" : "另行选举")}）";
+        return candidates.Length == 0 ? Rulebook.ElectionEligible : new Motion($"{(voters is null ? "" : "新一届委员会")}选举{RosterPost.Word(race.Role)}{round}", VoteRule.Election)
+        {
+            Secret = true,
+            Candidates = candidates,
+            Seats = race.Vacant,
+            Majority = runoff ? Majority.None : Majority.Base,
+            WriteIns = !runoff,
+            Barred = election.Barred(race),
+            Voters = voters,
+            Scrutineers = Ids(election.Method!.Scrutineers),
+        };
+    }
+
+    private static string[] Ids(IEnumerable<Nominee> people) => [.. people.Select(static it => it.Member)];
+}

@@ -1,0 +1,70 @@
+using Dapper;
+using Grains.Notifications;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// The one chat of a branch, a group, a virtual branch or a life group, for everyone who takes part there: a room that
+/// never closes, with a roster that is the membership of the moment (ADR 18). Its id follows from its node's.
+/// </summary>
+public static class Chat
+{
+    private const string Prefix = "chat-";
+
+    public static bool Is(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
+    public static string IdOf(string node) => Prefix + node;
+    internal static string NodeOf(string chat) => chat[Prefix.Length..];
+}
+
+/// <summary>Limits of a chat; all others are those of a room.</summary>
+public static class ChatLimits
+{
+    /// <summary>Entries that an activation reads of the log; older ones are read when something is done to them.</summary>
+    public const int Tail = 500;
+    public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
+    public const int FileNameLength = 120;
+    /// <summary>50 MB.</summary>
+    public const long FileMost = 50L * 1024 * 1024;
+    /// <summary>5 GB for all that was sent in one chat.</summary>
+    public const long AllMost = 5L * 1024 * 1024 * 1024;
+}
+
+/// <summary>A chat as the activation finds it that has just taken the fence.</summary>
+[method: ExplicitConstructor]
+internal sealed record ChatRow(
+    string Id, string Node, string Path, string Name, string Epoch, long Head, long Fence, DateTimeOffset FoundedAt, DateTimeOffset AliveAt)
+{
+    /// <summary>A room for everyone there that has neither a summoner nor an end.</summary>
+    public GatheringRow Room => new(
+        new GatheringCharter(Id, Node, Path, Name, Subtree: true, GatheringType.Flash, Name, Activists: true, "", "", FoundedAt, FoundedAt),
+        new GatheringTerms(GatheringState.Open, FoundedAt, DateTimeOffset.FromUnixTimeMilliseconds(253_402_300_799_000), null, 0),
+        Epoch, Head, Fence, AliveAt);
+}
+
+/// <summary>Somebody who takes part in a chat, and since when without a break.</summary>
+[method: ExplicitConstructor]
+internal sealed record ChatMember(string Member, string Name, DateTimeOffset Since);
+
+/// <summary>A message stays on top until a date.</summary>
+internal sealed record NoticeFact(long Seq, DateTimeOffset Until) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"insert into chat_notice (chat, seq, until) values ({gathering}, {Seq}, {Until})");
+}
+
+/// <summary>Notifies everyone in the chat about a notice; their phones ring if they have not read it after a while.</summary>
+internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering)
+    {
+        var (call, node) = ($"{gathering}/{Seq}", Chat.NodeOf(gathering));
+        return Sql.May($"""
+            insert into inbox (member, event, urgency, place, at, next_at)
+            select distinct s.member, {call}, {Urgency.Soon}, {gathering}, {At}, {At}
+            from node n join membership s on s.node = n.id and s.until is null
+            where (n.id = {node} or n.parent = {node}) and s.member <> {Author}
+            on conflict do nothing
+            """);
+    }
+}

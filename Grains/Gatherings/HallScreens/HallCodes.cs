@@ -1,0 +1,69 @@
+using System.Security.Cryptography;
+using Grains.Study;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>The check-in code on a hall's screen. It changes every 30 s and is the same on every web node.</summary>
+public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeature
+{
+    private const int MaxMissesPerMinute = 10;
+
+    private readonly Dictionary<(string Gathering, string Caller), int> _misses = [];
+    private long _minute;
+
+    public async Task<string> Current(string gathering)
+    {
+        if (await Secret(gathering) is not { } secret)
+        {
+            await database.Execute(Create(gathering));
+            secret = (await Secret(gathering))!;
+        }
+
+        return ClassRules.Code(secret, clock.Now());
+    }
+
+    /// <summary>Null if the code is the one on the screen.</summary>
+    public Task<Refusal?> Ask(string gathering, string? code, string member) => Ask(gathering, code, member, accepted: 1);
+
+    /// <summary>A guest types a name after scanning, so the codes of the last two minutes count.</summary>
+    public async Task<bool> AdmitsGuest(string gathering, string code, string address) => await Ask(gathering, code, address, accepted: 4) is null;
+
+    // Only wrong codes count against the caller, because a whole hall may share one address.
+    private async Task<Refusal?> Ask(string gathering, string? code, string caller, int accepted)
+    {
+        if (await Secret(gathering) is not { } secret)
+        {
+            return Rulebook.HallCode;
+        }
+
+        lock (_misses)
+        {
+            var now = clock.Now();
+            if (now.ToUnixTimeSeconds() / 60 is var minute && minute != _minute)
+            {
+                _minute = minute;
+                _misses.Clear();
+            }
+
+            var misses = _misses.GetValueOrDefault((gathering, caller));
+            if (misses >= MaxMissesPerMinute)
+            {
+                return Rulebook.HallTries;
+            }
+
+            if (Enumerable.Range(0, accepted).Any(back => ClassRules.IsCode(secret, code, now.AddSeconds(-back * ClassRules.CodeSeconds))))
+            {
+                return null;
+            }
+
+            _misses[(gathering, caller)] = misses + 1;
+            return Rulebook.HallCode;
+        }
+    }
+
+    internal static Sql Create(string gathering) =>
+        $"insert into hall (gathering, secret) values ({gathering}, {RandomNumberGenerator.GetHexString(64)}) on conflict do nothing";
+
+    private Task<string?> Secret(string gathering) => database.First<string>($"select secret from hall where gathering = {gathering}");
+}

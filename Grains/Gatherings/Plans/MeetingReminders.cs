@@ -1,0 +1,35 @@
+using Grains.Notifications;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// An hour before a planned gathering opens, everybody who is invited and has not asked to be excused gets a reminder
+/// in the inbox. When it opens, the summons replaces the reminder. If it was planned at shorter notice, they get it at once.
+/// </summary>
+public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSource
+{
+    public static readonly TimeSpan Ahead = TimeSpan.FromHours(1);
+
+    /// <summary>Spares the database what it holds: after a restart the same lines are written once more, and stay as they are.</summary>
+    private readonly HashSet<(string Id, DateTimeOffset OpensAt)> _told = [];
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        var near = await database.Query<GatheringData>($"select * from gathering where state = {GatheringState.Planned} and opens_at > {now} and opens_at <= {now + Ahead}", cancellation);
+        _told.IntersectWith(near.Select(static row => (row.Id, row.OpensAt)));
+        foreach (var charter in near.Where(row => !_told.Contains((row.Id, row.OpensAt))).Select(static row => row.Charter))
+        {
+            var at = charter.OpensAt - Ahead is var due && due > charter.SummonedAt ? due : charter.SummonedAt;
+            var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
+            await database.Execute($"""
+                insert into inbox (member, event, urgency, place, at, next_at)
+                select distinct w.member, {line}, {Urgency.Meeting}, {charter.Id}, {at}, {at} from ({Rosters.Invited(charter)}) w
+                where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member and e.reason <> '')
+                    and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id} and i.urgency = {Urgency.Meeting} and i.at > {at})
+                on conflict do nothing
+                """, cancellation);
+            _told.Add((charter.Id, charter.OpensAt));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+namespace Grains.Gatherings;
+
+/// <summary>How often a series meets.</summary>
+public enum Recurrence { Weekly, Monthly }
+
+/// <summary>Limits and pure rules of planned meetings.</summary>
+public static class PlanRules
+{
+    public const int MaxOccurrences = 26;
+    public const int MaxPapers = 20;
+    public const int MaxPaperVersions = 50;
+    public const long MaxPaperBytes = 20 * 1024 * 1024;
+    public const int MaxOpenProposals = 5;
+
+    /// <summary>The live event that makes a meeting's page reload.</summary>
+    internal const string Changed = "plan";
+
+    public static readonly TimeSpan WaitForChair = TimeSpan.FromMinutes(30);
+
+    /// <summary>Cancelled, or 未召开. Such a meeting has no roster, so nobody is absent.</summary>
+    public static bool IsCalledOff(this GatheringState state) => state is GatheringState.Cancelled or GatheringState.NotHeld;
+
+    public static bool WasPlanned(this GatheringCharter charter) => charter.OpensAt > charter.SummonedAt;
+
+    /// <summary>Its time has not come. The state alone does not say so, because it changes only at the next tick.</summary>
+    public static bool IsAhead(this GatheringCharter charter, GatheringTerms terms, DateTimeOffset now) =>
+        terms.State == GatheringState.Planned && now < charter.OpensAt;
+
+    /// <summary>Members had until the opening of a planned meeting to enter 请假.</summary>
+    public static bool RepliesClosed(this GatheringCharter charter, GatheringTerms terms) => terms.State == GatheringState.Open && charter.WasPlanned();
+
+    /// <summary>
+    /// Officers from above only sit in, unless they called the gathering. A meeting that votes takes its chair, or its own officer who
+    /// keeps the files.
+    /// </summary>
+    public static bool MayArrange(GatheringCharter charter, Actor actor) => RosterScope.IsOfficer(charter, actor)
+        && (charter.Summoner == actor.Member || RosterScope.KeepsAttendance(charter, actor))
+        && (!charter.Type.Votes() || RosterScope.MayChair(charter, actor)
+            || Rights.AskPersonnel(actor with { Offices = [.. actor.Offices.Where(o => o.Path == charter.NodePath)] }, charter.NodePath) is null);
+
+    /// <summary>Counts from the first date, so a series on the 31st returns to the 31st after a short month.</summary>
+    public static DateTimeOffset Occurrence(DateTimeOffset first, Recurrence every, int nth, HubCalendar calendar) =>
+        every == Recurrence.Weekly ? first.AddDays(7 * nth) : first.ToOffset(calendar.Offset).AddMonths(nth).ToUniversalTime();
+
+    /// <summary>The cleaned text, or null if it is empty or too long.</summary>
+    internal static string? Line(string? typed, int max)
+    {
+        var text = PlainText.Clean(typed);
+        return text.Length > 0 && PlainText.CodePoints(text) <= max ? text : null;
+    }
+}
+
+/// <summary>Names in the audit. They are stored; never rename one.</summary>
+public static class PlanActions
+{
+    public const string AddPaper = "room.add-paper";
+    public const string Cancel = "room.cancel";
+    public const string DecideProposal = "room.decide-proposal";
+    public const string NotHeld = "room.not-held";
+    public const string RemovePaper = "room.remove-paper";
+    public const string Repeat = "room.repeat";
+}

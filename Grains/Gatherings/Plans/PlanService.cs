@@ -1,0 +1,92 @@
+using System.Text.Json.Serialization;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Turns a planned meeting into a series. <paramref name="Times"/> includes the first meeting.</summary>
+public sealed record RepeatMeeting(string? RequestId, [property: JsonRequired] Recurrence Every, int Times);
+
+/// <summary>Replies, series and cancellations.</summary>
+public sealed class PlanService(
+    CommandRunner commands, HubDatabase database, GatheringQueries gatherings, PlanQueries plans, IGrainFactory grains, HubCalendar calendar) : IFeature
+{
+    /// <summary>Records 参加 or 请假 and reloads the officers' list.</summary>
+    public async Task<Refusal?> Reply(GatheringCharter charter, RoomCommand reply)
+    {
+        if (await Submit(charter.Id, reply) is { } refusal)
+        {
+            return refusal;
+        }
+
+        foreach (var member in (await plans.Organisers(charter)).Union([reply.By.Member]))
+        {
+            grains.Tell(member, new Notice(PlanRules.Changed, charter.Id));
+        }
+
+        return null;
+    }
+
+    /// <param name="following">Also cancels the later meetings of its series.</param>
+    public async Task<Refusal?> Cancel(Actor by, GatheringCharter charter, string reason, bool following)
+    {
+        var later = following ? await plans.Series(charter.Id) : [];
+        foreach (var id in later.Where(it => it.State == GatheringState.Planned && it.OpensAt > charter.OpensAt).Select(static it => it.Id).Prepend(charter.Id))
+        {
+            if (await Submit(id, new CancelMeeting(by, reason)) is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return null;
+    }
+
+    public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting asked)
+    {
+        var refusal = PlanRules.MayArrange(charter, by) ? Rights.AskSigned(by, charter.NodePath) : Rulebook.OfficerOnly;
+        refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now => DecideRepeat(charter.Id, asked, now));
+        foreach (var meeting in refusal is null ? await plans.Series(charter.Id) : [])
+        {
+            var it = (await gatherings.One(meeting.Id))!;
+            await grains.GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)
+                .Announce(new GatheringNews("planned", new GatheringBrief(it.Charter, it.Terms, it.Counts()), null));
+        }
+
+        return refusal;
+    }
+
+    public async Task<Refusal?> Submit(string gathering, RoomCommand command) =>
+        (await grains.GetGrain<IGatheringGrain>(gathering).Submit(node: "", [command]))[0].Refusal;
+
+    private async Task<Changes> DecideRepeat(string id, RepeatMeeting asked, DateTimeOffset now)
+    {
+        if (asked.Times is < 2 or > PlanRules.MaxOccurrences || !Enum.IsDefined(asked.Every))
+        {
+            return Rulebook.PlanTimes;
+        }
+
+        if (await gatherings.One(id) is not { Terms.State: GatheringState.Planned } first)
+        {
+            return Rulebook.PlanOver;
+        }
+
+        if (await database.First<string>($"select series from gathering where id = {id}") is not null)
+        {
+            return Rulebook.PlanRepeated;
+        }
+
+        var start = first.Charter.OpensAt;
+        var changes = new Changes().Audit(PlanActions.Repeat, id)
+            .Must($"update gathering set series = id where id = {id} and series is null and state = 'Planned' and opens_at = {start}");
+        for (var nth = 1; nth < asked.Times; nth++)
+        {
+            var charter = first.Charter with { Id = Ids.New("g-"), OpensAt = PlanRules.Occurrence(start, asked.Every, nth, calendar), SummonedAt = now, Emergency = null };
+            var terms = first.Terms with { ClosesAt = charter.OpensAt + (first.Terms.ClosesAt - start) };
+            changes.Must(GatheringStore.Insert(charter, terms, first.Epoch))
+                .Must($"update gathering set series = {id} where id = {charter.Id}")
+                .May($"insert into gathering_unit (gathering, node, gap) select {charter.Id}, node, gap from gathering_unit where gathering = {id}");
+        }
+
+        return changes;
+    }
+}

@@ -1,0 +1,299 @@
+using System.Text.Json.Serialization;
+using Dapper;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>A device came in. <paramref name="Device"/> is unique for a connection.</summary>
+/// <param name="Watching">An officer looks in from the console: who does not lead this gathering takes no seat by that.</param>
+[GenerateSerializer, Immutable, Alias("enter")]
+public sealed record Enter(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Watching = false) : RoomCommand(By)
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideEnter(this, draft);
+}
+
+/// <summary>A device went. Where <paramref name="Lost"/>, the member has <see cref="RoomLimits.Linger"/> to come back before the interval ends.</summary>
+[GenerateSerializer, Immutable, Alias("exit")]
+public sealed record Exit(Actor By, [property: Id(0)] string Device, [property: Id(1)] bool Lost) : RoomCommand(By)
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideExit(this, draft);
+}
+
+/// <summary>请假 for <paramref name="Member"/>: by the member before entering, by an officer for anyone not present.</summary>
+[GenerateSerializer, Immutable, Alias("excuse-member")]
+public sealed record ExcuseMember(Actor By, [property: Id(0)] string Member, [property: Id(1)] string Reason) : RoomCommand(By)
+{
+    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideExcuse(this, draft);
+}
+
+/// <summary>Takes back 请假: by the member, or by an officer.</summary>
+[GenerateSerializer, Immutable, Alias("withdraw-excuse")]
+public sealed record WithdrawExcuse(Actor By, [property: Id(0)] string Member) : RoomCommand(By)
+{
+    internal override Phase During => Phase.Planned | Phase.Open;
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideWithdraw(this, draft);
+}
+
+/// <summary>One line of the roster, frozen when the gathering opens: later moves of the member do not change it.</summary>
+/// <param name="Expected">Counts in 应到; false for invited activists, applicants and guests.</param>
+/// <param name="Eligible">May vote here: counts for the quorum shown to officers.</param>
+[GenerateSerializer, Immutable, Alias("roster-line")]
+[method: ExplicitConstructor]
+public sealed record RosterLine(
+    [property: Id(0)] string Member,
+    [property: Id(1)] string Name,
+    [property: Id(2)] string Unit,
+    [property: Id(3)] Category Category,
+    [property: Id(4)] Relation Relation,
+    [property: Id(5)] bool Expected,
+    [property: Id(6)] bool Eligible)
+{
+    /// <summary>Votes by a policy of the organisation above although the formal relation is elsewhere (S0-35).</summary>
+    [Id(7)]
+    public bool Granted { get; init; }
+
+    /// <summary>现场: in the hall, until marked 离场.</summary>
+    [Id(8)]
+    public bool OnSite { get; init; }
+
+    /// <summary>What rights are asked for: whoever stands on the roster has it as home here.</summary>
+    internal Belonging Belonging => new(Category, Relation, Granted: Granted);
+}
+
+internal sealed record Newcomer(RosterLine Line) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
+        insert into roster_line (gathering, member, name, unit, category, relation, expected, eligible)
+        values ({gathering}, {Line.Member}, {Line.Name}, {Line.Unit}, {Line.Category}, {Line.Relation}, 0, 0)
+        """);
+}
+
+/// <summary>A member came in or went out (union over devices): append-only, intervals are read from the pairs.</summary>
+[GenerateSerializer, Immutable, Alias("attendance-mark")]
+[method: ExplicitConstructor]
+public sealed record AttendanceMark(
+    [property: Id(0)] string Member,
+    [property: Id(1)] bool Inside,
+    [property: Id(2)] DateTimeOffset At);
+
+/// <summary>请假: excused with a reason, by the member before entering or by an officer. An empty reason withdraws it.</summary>
+[GenerateSerializer, Immutable, Alias("excuse")]
+[method: ExplicitConstructor]
+public sealed record Excuse(
+    [property: Id(0)] string Member,
+    [property: Id(1)] string Reason,
+    [property: Id(2)] string By,
+    [property: Id(3)] DateTimeOffset At) : IRoomFact
+{
+    /// <summary>请假 takes one tap. The reason can follow.</summary>
+    public const string NoReason = "—";
+
+    public bool IsWithdrawn => Reason.Length == 0;
+
+    RowWrite IRoomFact.Row(string gathering) => IsWithdrawn
+        ? Sql.May($"delete from excuse where gathering = {gathering} and member = {Member}")
+        : Sql.May($"""
+            insert into excuse (gathering, member, reason, excused_by, at) values ({gathering}, {Member}, {Reason}, {By}, {At})
+            on conflict (gathering, member) do update set reason = excluded.reason, excused_by = excluded.excused_by, at = excluded.at
+            """);
+}
+
+/// <summary>Where an expected member stands. 应到 = 实到 + 请假 + 缺席 at every moment.</summary>
+public enum Presence { Absent, Present, Excused }
+
+/// <summary>One roster line as it stands now, for officers only.</summary>
+[GenerateSerializer, Immutable, Alias("roster-status")]
+public sealed record RosterStatus(
+    [property: Id(0)] RosterLine Line,
+    [property: Id(1)] Presence Presence,
+    [property: Id(2)] bool Inside,
+    [property: Id(3)] DateTimeOffset? FirstIn,
+    [property: Id(4)] int Seconds,
+    [property: Id(5)] int Messages,
+    [property: Id(6)] string? Reason)
+{
+    /// <summary>When the member was last called once more.</summary>
+    [Id(7)]
+    public DateTimeOffset? RemindedAt { get; init; }
+
+    /// <summary>After the closing: the member says that the mark is wrong, and nobody has decided yet.</summary>
+    [Id(8)]
+    public bool Disputed { get; init; }
+
+    /// <summary>What the record said before a dispute was upheld.</summary>
+    [Id(9)]
+    public MeetingMark? CorrectedFrom { get; init; }
+
+    /// <summary>还没加入, of somebody who is absent. The room does not know it: see <see cref="NotJoinedQueries"/>.</summary>
+    [Id(10)]
+    public bool NotJoined { get; init; }
+}
+
+/// <summary>The figures everyone in the room sees; absolute, so that a lost one does no harm.</summary>
+/// <param name="Expected">应到</param>
+/// <param name="Present">实到: came in at least once.</param>
+/// <param name="Excused">请假</param>
+/// <param name="Inside">Connected or 现场 now, with guests and without 列席.</param>
+[GenerateSerializer, Immutable, Alias("counts")]
+public sealed record Counts(
+    [property: Id(0)] int Expected,
+    [property: Id(1)] int Present,
+    [property: Id(2)] int Excused,
+    [property: Id(3), JsonPropertyOrder(1)] int Inside,
+    [property: Id(4), JsonPropertyOrder(1)] int Eligible,
+    [property: Id(5), JsonPropertyOrder(1)] int EligibleInside)
+{
+    /// <summary>Only while a meeting that votes is open.</summary>
+    [Id(30), JsonPropertyOrder(2)]
+    public VotingCounts? Voting { get; init; }
+
+    /// <summary>缺席</summary>
+    public int Absent => Expected - Present - Excused;
+}
+
+/// <summary>Who comes, goes and is excused.</summary>
+internal sealed partial class Room
+{
+    internal RoomAnswer DecideEnter(Enter enter, Draft draft)
+    {
+        var officer = IsOfficer(enter.By);
+        if (enter.Watching && !officer)
+        {
+            return RefuseOrder(enter.By);
+        }
+
+        var records = enter.By.Member == Proceedings.Recorder?.Member;
+        var guest = officer || records || Rights.Instructs(enter.By, Charter.NodePath);
+        var who = Attendance.Find(enter.By.Member) ?? (guest ? Attendance.Observer(enter.By) : null);
+        if (who is null || (who.Line is null && !guest))
+        {
+            return Refuse(Rulebook.NotFound);
+        }
+
+        if (Rights.AskSigned(enter.By, Charter.NodePath) is { } unsigned)
+        {
+            return Refuse(unsigned);
+        }
+
+        var leads = enter.By.Member == Charter.Summoner || RosterScope.KeepsAttendance(Charter, enter.By);
+        if (who.Line is null && !leads && !records)
+        {
+            SitIn(enter.By, draft);
+        }
+
+        if ((leads || !enter.Watching || Charter.Type.IsLife()) && Attendance.Enter(who, draft.Node, enter.Device, draft.At) is { } mark)
+        {
+            draft.Add(mark);
+        }
+
+        var muted = _fold.Muted(who.Member);
+        var entrance = new EntranceView(officer, muted is null && who.Inside, who.Expected, who.FirstIn ?? draft.At)
+        {
+            Voted = Polls.VotesOf(who.Member),
+            Reacted = Reactions.By(who.Member, _fold.Shown),
+            Appealed = Moderation.Flags.AppealedBy(who.Member),
+            Accepted = HasAccepted(who.Member),
+            WhyMuted = muted?.Why,
+        };
+        return Done with { At = draft.At, Entrance = entrance };
+    }
+
+    /// <summary>Adds somebody who is welcome but not expected, and so changes no count: a guest, or a member at a 联合活动.</summary>
+    public void Admit(RosterLine line, Draft draft)
+    {
+        if (Attendance.Find(line.Member) is null)
+        {
+            Attendance.Load([line]);
+            Names = null;
+            draft.Add(new Newcomer(line));
+        }
+    }
+
+    internal RoomAnswer DecideExit(Exit exit, Draft draft)
+    {
+        if (Attendance.Find(exit.By.Member) is { } who
+            && Attendance.Exit(who, draft.Node, exit.Device, exit.Lost, draft.At) is { } mark)
+        {
+            draft.Add(mark);
+            LowerHandOf(mark, draft);
+        }
+
+        return Done;
+    }
+
+    /// <summary>请假: also decided while the gathering is only planned.</summary>
+    internal RoomAnswer DecideExcuse(ExcuseMember excuse, Draft draft)
+    {
+        var reason = PlainText.Clean(excuse.Reason);
+        if (excuse.Member != excuse.By.Member && !IsOfficer(excuse.By))
+        {
+            return RefuseOrder(excuse.By);
+        }
+
+        var who = Attendance.Find(excuse.Member);
+        // A reason can be taken back at any time.
+        var forgets = reason == Excuse.NoReason && who?.Excuse is not null;
+        // Nobody could answer beforehand if the gathering was called on the spot.
+        if (Charter.WasPlanned() && !Charter.IsAhead(Terms, draft.At) && !IsOfficer(excuse.By) && !forgets)
+        {
+            return Refuse(Rulebook.ExcuseLate);
+        }
+
+        if (reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints)
+        {
+            return Refuse(Rulebook.ExcuseReason);
+        }
+
+        if (IsOpen && who is not { Expected: true })
+        {
+            return Refuse(Rulebook.ExcuseNotExpected);
+        }
+
+        if (who?.Presence == Presence.Present && !forgets)
+        {
+            return Refuse(Rulebook.ExcusePresent);
+        }
+
+        if (who?.Excuse?.Reason != reason)
+        {
+            var fact = new Excuse(excuse.Member, reason, excuse.By.Member, draft.At);
+            draft.Add(fact);
+            draft.Audit(excuse.By.Member, AttendanceActions.Excuse, Charter.Id, excuse.Member);
+            Attendance.Apply(fact);
+        }
+
+        return Done with { At = draft.At };
+    }
+
+    internal RoomAnswer DecideWithdraw(WithdrawExcuse withdraw, Draft draft, string action = AttendanceActions.WithdrawExcuse)
+    {
+        if (withdraw.Member != withdraw.By.Member && !IsOfficer(withdraw.By))
+        {
+            return RefuseOrder(withdraw.By);
+        }
+
+        // Before the opening nobody is on the roster yet: the row is taken away whether it is there or not.
+        if (!IsOpen || Attendance.Find(withdraw.Member) is { Presence: Presence.Excused })
+        {
+            var fact = new Excuse(withdraw.Member, "", withdraw.By.Member, draft.At);
+            draft.Add(fact);
+            draft.Audit(withdraw.By.Member, action, Charter.Id, withdraw.Member);
+            Attendance.Apply(fact);
+        }
+
+        return Done with { At = draft.At };
+    }
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class AttendanceActions
+{
+    public const string Accept = "attendance.accept";
+    public const string Excuse = "attendance.excuse";
+    public const string Export = "attendance.export";
+    public const string OffSite = "attendance.off-site";
+    public const string OnSite = "attendance.on-site";
+    public const string WithdrawExcuse = "attendance.withdraw-excuse";
+}

@@ -1,0 +1,89 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Puts a guest on the roster. The sender has checked the link or the hall's code.</summary>
+[GenerateSerializer, Immutable, Alias("admit-guest")]
+public sealed record AdmitGuest(Actor By) : RoomCommand(By)
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.DecideGuest(this, draft);
+}
+
+/// <summary>A guest's page says that it is still open.</summary>
+[GenerateSerializer, Immutable, Alias("guest-here")]
+public sealed record GuestHere(Actor By) : RoomCommand(By)
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => room.KeepSeated(By, draft);
+}
+
+/// <summary>
+/// People who enter one meeting with just their name. A guest is a roster line whose id is the hash of a token in their browser.
+/// They have no account and no session, so nothing else in the hub can be reached with it.
+/// </summary>
+public sealed class Guests(HubDatabase database) : IFeature
+{
+    public const int Most = 500;
+    private const int NameCodePoints = 20;
+    private const string Prefix = "x-";
+
+    public static bool IsGuest(string member) => member.StartsWith(Prefix, StringComparison.Ordinal);
+
+    /// <summary>Null if the name is empty or too long. It gets a suffix, so that nobody can pass for a member.</summary>
+    public static Actor? New(string token, string? name) =>
+        PlainText.Clean(name) is var clean && PlainText.CodePoints(clean) is > 0 and <= NameCodePoints ? ActorOf(token, $"{clean}（来宾）") : null;
+
+    public async Task<Actor?> Find(string gathering, string? token) =>
+        token is not null && await database.First<string>($"select name from roster_line where gathering = {gathering} and member = {IdOf(token)}") is { } name
+            ? ActorOf(token, name)
+            : null;
+
+    /// <summary>The code in the meeting's link. Renewing it voids the old link; guests who are inside stay.</summary>
+    public async Task<string> Link(string gathering, bool renew)
+    {
+        await database.Execute($"""
+            insert into guest_link (gathering, code) values ({gathering}, {SessionToken.Create()})
+            on conflict (gathering) do update set code = excluded.code where {renew} = 1
+            """);
+        return (await Code(gathering))!;
+    }
+
+    // Hashes are compared, so the time it takes says nothing about the code.
+    public async Task<bool> IsLink(string gathering, string code) => await Code(gathering) is { } link && SessionToken.IdOf(link) == SessionToken.IdOf(code);
+
+    private Task<string?> Code(string gathering) => database.First<string>($"select code from guest_link where gathering = {gathering}");
+
+    private static string IdOf(string token) => Prefix + SessionToken.IdOf(token)[..32];
+
+    private static Actor ActorOf(string token, string name) => new(IdOf(token), name, Category.Guest, Relation.Unknown, "", "", []);
+}
+
+internal sealed partial class Room
+{
+    private const string GuestPage = "guest";
+
+    internal RoomAnswer DecideGuest(AdmitGuest admit, Draft draft)
+    {
+        if (!Charter.Guests)
+        {
+            return Refuse(Rulebook.NoGuests);
+        }
+
+        var guest = admit.By;
+        if (Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Most)
+        {
+            return Refuse(Rulebook.GuestsFull);
+        }
+
+        Admit(new RosterLine(guest.Member, guest.Name, "", guest.Category, guest.Relation, Expected: false, Eligible: false), draft);
+        return KeepSeated(guest, draft);
+    }
+
+    // A guest's page holds no connection. It counts as a device that was just lost, so the seat is kept for the usual linger.
+    internal RoomAnswer KeepSeated(Actor guest, Draft draft)
+    {
+        var answer = DecideEnter(new Enter(guest, GuestPage), draft);
+        DecideExit(new Exit(guest, GuestPage, Lost: true), draft);
+        return answer;
+    }
+}

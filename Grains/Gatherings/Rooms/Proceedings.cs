@@ -1,0 +1,50 @@
+using System.Text.Json;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// How a meeting is run. It is small and changes rarely, so it is stored whole in the gathering's row, and each change in an
+/// open room is one entry that carries all of it.
+/// </summary>
+/// <param name="Current">The number of the current item, from 1; 0 during the roll call.</param>
+/// <param name="Chair">Absent while the caller chairs.</param>
+/// <param name="Observers">列席: officers from above and instructors who have come in.</param>
+[GenerateSerializer, Immutable, Alias("proceedings")]
+public sealed record Proceedings(
+    [property: Id(0)] AgendaItem[] Agenda,
+    [property: Id(1)] int Current,
+    [property: Id(2)] NamedPerson? Chair,
+    [property: Id(3)] NamedPerson? Recorder,
+    [property: Id(4)] NamedPerson[] Observers,
+    [property: Id(5)] NamedPerson[] FormerChairs)
+{
+    public static readonly Proceedings None = new([], 0, null, null, [], []);
+
+    public static Proceedings Parse(string? json) => json is null ? None : JsonSerializer.Deserialize(json, StoredJson.Compact.Proceedings)!;
+
+    /// <summary>Null if there is nothing to say, as in most 闪聚.</summary>
+    public string? ToJson() =>
+        this is { Agenda: [], Chair: null, Recorder: null, Observers: [] } ? null : JsonSerializer.Serialize(this, StoredJson.Compact.Proceedings);
+}
+
+/// <param name="Study">The id of the study item that is read under this agenda item.</param>
+[GenerateSerializer, Immutable, Alias("agenda-item")]
+public sealed record AgendaItem([property: Id(0)] string Title, [property: Id(1)] string? Study = null)
+{
+    public const int Most = 20;
+    public const int TitleCodePoints = 100;
+    public const int GistCodePoints = 2_000;
+
+    /// <summary>The items with their titles cleaned; null if they break <see cref="Rulebook.Agenda"/>.</summary>
+    public static AgendaItem[]? Checked(IReadOnlyList<AgendaItem?> items)
+    {
+        AgendaItem[] cleaned = [.. items.Take(Most + 1).Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study))];
+        return cleaned.Length <= Most && cleaned.All(static item => PlainText.CodePoints(item.Title) is > 0 and <= TitleCodePoints) ? cleaned : null;
+    }
+}
+
+[GenerateSerializer, Immutable, Alias("named-person")]
+public sealed record NamedPerson([property: Id(0)] string Member, [property: Id(1)] string Name)
+{
+    public static NamedPerson Of(Actor actor) => new(actor.Member, actor.Name);
+}

@@ -1,0 +1,37 @@
+using Grains.Elections;
+using Grains.Registry;
+
+namespace Grains.Gatherings;
+
+/// <summary>Business that takes several votes keeps a meeting open between them, also past its planned end.</summary>
+internal sealed partial class Room
+{
+    private (VoteRecord? Vote, DateTimeOffset OpenedAt, DateTimeOffset ChangedAt) _lastVote;
+
+    /// <summary>The election that this meeting has begun, until the grain finds it finished or cancelled.</summary>
+    public string? RunningElection { get; set; }
+
+    /// <summary>A vote that opens after the planned end has as much time as one that was open then.</summary>
+    private DateTimeOffset OvertimeBegins => _lastVote.OpenedAt > EndsAt ? _lastVote.OpenedAt : EndsAt;
+
+    private bool AwaitsNextVote(DateTimeOffset now)
+    {
+        if (RunningElection is not null)
+        {
+            return now < Terms.OpenedAt + RoomLimits.WholeDay;
+        }
+
+        var leadsOn = _lastVote.Vote is { State: VoteState.Closed }
+            and ({ Topic: Exclusions.Topic } or { Topic: BranchVotes.Conversion or BranchVotes.Extension, Passed: false });
+        return leadsOn && now < _lastVote.ChangedAt + RoomLimits.NextVoteWithin;
+    }
+
+    private void NoteVote(VoteRecord vote, DateTimeOffset at)
+    {
+        _lastVote = (vote, vote.Id == _lastVote.Vote?.Id ? _lastVote.OpenedAt : at, at);
+        if (vote.Topic is ElectionVotes.Method or ElectionVotes.Ballot or ElectionVotes.Reduce)
+        {
+            RunningElection = vote.Subject;
+        }
+    }
+}

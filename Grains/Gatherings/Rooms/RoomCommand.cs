@@ -1,0 +1,120 @@
+using Grains.Study;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// What a member or officer asks of a room. The web node has authenticated <see cref="By"/> and read its standing;
+/// the grain decides. Every command is idempotent, because a caller whose call timed out sends it again.
+/// </summary>
+[GenerateSerializer, Immutable, Alias("room-command")]
+public abstract record RoomCommand([property: Id(0)] Actor By)
+{
+    /// <summary>When in a gathering's life it may be given.</summary>
+    internal virtual Phase During => Phase.Open;
+
+    /// <summary>Decides it; called only where the phase fits and an officer asks, if it takes one.</summary>
+    internal abstract RoomAnswer DecideIn(Room room, Draft draft);
+}
+
+/// <summary>Marks a command that only officers may give.</summary>
+internal interface IOrder;
+
+[Flags]
+internal enum Phase
+{
+    Planned = 1,
+    Open = 2,
+    Over = 4,
+}
+
+/// <summary>The answer to one command: a refusal, or done, with the sequence number where an entry came of it.</summary>
+/// <param name="Seq">Seq of the entry; for a retried post, of the entry that the first try made.</param>
+/// <param name="Worth">Of a reflection: whether it earns a point.</param>
+[GenerateSerializer, Immutable, Alias("room-answer")]
+public sealed record RoomAnswer(
+    [property: Id(0)] Refusal? Refusal,
+    [property: Id(1)] long Seq = 0,
+    [property: Id(2)] DateTimeOffset At = default,
+    [property: Id(3)] string? ClientId = null,
+    [property: Id(4)] EntranceView? Entrance = null,
+    [property: Id(5)] Worth? Worth = null);
+
+/// <summary>What a member who came in may do here.</summary>
+[GenerateSerializer, Immutable, Alias("entrance-view")]
+public sealed record EntranceView(
+    [property: Id(0)] bool Officer,
+    [property: Id(1)] bool MaySpeak,
+    [property: Id(2)] bool Expected,
+    [property: Id(3)] DateTimeOffset Since)
+{
+    /// <summary>How the member has voted.</summary>
+    [Id(8)]
+    public OwnVote[] Voted { get; init; } = [];
+
+    /// <summary>What the member has put under the messages and questions of a snapshot.</summary>
+    [Id(5)]
+    public Reacted[] Reacted { get; init; } = [];
+
+    /// <summary>Hidden messages for which the member has appealed.</summary>
+    [Id(6)]
+    public long[] Appealed { get; init; } = [];
+
+    /// <summary>The member has accepted the posting rules that hold here, or there are none.</summary>
+    [Id(7)]
+    public bool Accepted { get; init; } = true;
+
+    /// <summary>The last entry before the member came to a chat: that one and all before are not told.</summary>
+    [Id(10)]
+    public long From { get; init; }
+
+    /// <summary>Why the member may not speak.</summary>
+    [Id(9)]
+    public string? WhyMuted { get; init; }
+}
+
+/// <summary>A reaction of the member who is told of it.</summary>
+[GenerateSerializer, Immutable, Alias("reacted")]
+public sealed record Reacted([property: Id(0)] long Seq, [property: Id(1)] string Emoji);
+
+/// <summary>Decides commands: who may, and what comes of it. Pure but for the room it changes and the draft it fills.</summary>
+internal sealed partial class Room
+{
+    private static readonly RoomAnswer Done = new(Refusal: null);
+
+    public RoomAnswer Decide(RoomCommand command, Draft draft)
+    {
+        var phase = IsOpen ? Phase.Open : IsOver ? Phase.Over : Phase.Planned;
+        var answer = IsForgotten || !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
+            : command is IOrder && !IsOfficer(command.By) ? RefuseOrder(command.By)
+            : WaitsForPeople(command) && Knows(command.By) ? Refuse(Rulebook.TwoThirds)
+            : command.DecideIn(this, draft);
+        if (answer.Refusal is null)
+        {
+            NoteChaired(command, draft);
+        }
+
+        return answer;
+    }
+
+    /// <summary>Whether this person may know of the gathering at all; to others it is not there, whatever they ask.</summary>
+    public bool Knows(Actor actor) =>
+        IsOfficer(actor)
+        || Rights.Instructs(actor, Charter.NodePath)
+        || actor.Member == Proceedings.Recorder?.Member
+        || Attendance.Find(actor.Member)?.Line is not null
+        || (Terms.OpenedAt is null && RosterScope.Covers(Charter, actor) is not null);
+
+    private RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? Rulebook.OfficerOnly : Rulebook.NotFound);
+    public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
+
+    private RoomAnswer Order(Draft draft, Entry entry, string action)
+    {
+        Write(draft, entry);
+        return draft.Ordered(entry, action);
+    }
+
+    private static RoomAnswer Refuse(Refusal refusal) => new(refusal);
+
+    internal static bool IsClientId(string? id) =>
+        id is { Length: > 0 and <= RoomLimits.ClientIdLength } && id.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_');
+}

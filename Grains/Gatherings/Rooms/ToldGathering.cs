@@ -1,0 +1,59 @@
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Writes a gathering at times that are told and not read from a clock, by the rules of any room: what a hub that is
+/// shown has behind it. No activation may hold the gathering meanwhile.
+/// </summary>
+public sealed class ToldGathering
+{
+    private readonly IJournal _journal;
+    private readonly Room _room;
+
+    private ToldGathering(IJournal journal, Room room) => (_journal, _room) = (journal, room);
+
+    public static async Task<ToldGathering> PlanAsync(IGatheringStore store, IJournal journal, GatheringCharter charter, TimeSpan length, Proceedings? plan = null)
+    {
+        var terms = new GatheringTerms(GatheringState.Planned, null, charter.OpensAt + length, null, 0) { Proceedings = plan ?? Proceedings.None };
+        await store.Create(charter, terms, Guid.NewGuid().ToString("N")[..8], default);
+        return new ToldGathering(journal, new Room((await store.Take(charter.Id, default))!, new RoomOptions()));
+    }
+
+    /// <summary>Opens it at its time; answers who is called.</summary>
+    public async Task<IReadOnlyList<RosterLine>> OpenAsync(IGatheringStore store)
+    {
+        var roster = await store.Freeze(_room.Charter, default);
+        _room.Attendance.Load(roster);
+        await WriteAsync(_room.Charter.OpensAt, _room.Open);
+        return roster;
+    }
+
+    /// <summary>Lets the room decide as if it were <paramref name="at"/>; answers the last entry's seq.</summary>
+    public async Task<long> TellAsync(DateTimeOffset at, params IEnumerable<RoomCommand> commands)
+    {
+        await WriteAsync(at, draft =>
+        {
+            foreach (var command in commands)
+            {
+                if (_room.Decide(command, draft).Refusal is { } refusal)
+                {
+                    throw new InvalidOperationException($"The room refuses {command}: {refusal.Rule}.");
+                }
+            }
+        });
+        return _room.Head;
+    }
+
+    public Task SignAsync(DateTimeOffset at, Actor by) => WriteAsync(at, draft => _room.Sign(draft, _room.Minutes!.SignedAs(by, at)));
+
+    private async Task WriteAsync(DateTimeOffset at, Action<Draft> decide)
+    {
+        var draft = _room.Begin(at);
+        decide(draft);
+        if (!draft.IsEmpty && await _journal.AppendAsync(draft.ToFacts()) is not Commit.Done and var outcome)
+        {
+            throw new InvalidOperationException($"The gathering could not be written: {outcome}.");
+        }
+    }
+}

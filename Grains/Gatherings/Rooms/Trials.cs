@@ -1,0 +1,64 @@
+using Grains.Organisation;
+
+namespace Grains.Gatherings;
+
+/// <summary>试开: a real gathering that counts for nothing while it runs, and whose records go with its end.</summary>
+public static class Trials
+{
+    /// <summary>
+    /// Only a flash gathering that begins now can be a trial, because nothing may outlast it: a vote changes standings, and an SMS,
+    /// a call at night and the calls of what members founded are each counted against a limit or put on record.
+    /// </summary>
+    public static Refusal? Ask(GatheringCharter charter) =>
+        !charter.Trial ? null
+        : OutsideTree.IsOutside(charter.NodePath) ? Rulebook.TrialOrganisation
+        : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || charter.WasPlanned()
+            ? Rulebook.TrialPlain
+        : null;
+
+    /// <summary>Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.</summary>
+    internal static PlanFact[] Forget(string id) =>
+    [
+        PlanFact.May($"""
+            update message set kind = case when kind in ('Opened', 'Closed') then kind else 'Reactions' end,
+                author = null, client_id = null, target = null, body = {MeetingLogs.Blank}
+            where gathering = {id}
+            """),
+        PlanFact.May($"delete from reach where place = {id} and member in (select member from roster_line where gathering = {id})"),
+        PlanFact.May($"delete from attendance_mark where gathering = {id}"),
+        PlanFact.May($"delete from reaction where gathering = {id}"),
+        PlanFact.May($"delete from ballot where gathering = {id}"),
+        PlanFact.May($"delete from prepared_poll where gathering = {id}"),
+        PlanFact.May($"delete from flag where gathering = {id}"),
+        PlanFact.May($"delete from flag_time where gathering = {id}"),
+        PlanFact.May($"delete from appeal where gathering = {id}"),
+        PlanFact.May($"delete from agenda_gist where gathering = {id}"),
+        PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
+        PlanFact.May($"delete from meeting_paper where gathering = {id}"),
+        PlanFact.May($"delete from media where gathering = {id}"),
+        PlanFact.May($"delete from guest_link where gathering = {id}"),
+        PlanFact.May($"delete from hall where gathering = {id}"),
+        PlanFact.May($"delete from inbox where place = {id}"),
+    ];
+}
+
+/// <summary>Where a trial differs from any other room.</summary>
+internal sealed partial class Room
+{
+    private bool IsForgotten => Charter.Trial && IsOver;
+
+    // The database itself queues the calls of webhooks when the state changes, so the state is written before they are taken back.
+    private void KeepFromWebhooks(Draft draft)
+    {
+        draft.Add(Terms);
+        draft.Add(PlanFact.May($"delete from webhook_call where subject = {Id}"));
+    }
+
+    // It ends as a meeting that was not held, in the one commit that takes its records away.
+    private void EndTrial(Draft draft)
+    {
+        Array.ForEach(Trials.Forget(Id), fact => draft.Add(fact));
+        Change(draft, Terms with { Proceedings = Proceedings.None });
+        CallOff(draft, GatheringState.NotHeld, reason: null);
+    }
+}

@@ -1,0 +1,181 @@
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Gatherings;
+
+/// <summary>What the room needs to run a vote, and the meeting is not shown. It is stored as JSON; never rename a property.</summary>
+/// <param name="Base">Frozen at the opening, so that no ballot can be worked out from a change.</param>
+/// <param name="Granted">非在册 members who may vote too.</param>
+/// <param name="Electable">The people who may be written in.</param>
+internal sealed record VoteRolls(HashSet<string> Base, HashSet<string> Granted, Candidate[] Electable, Majority Majority, string[] Excludes)
+{
+    /// <summary>The voters who have been present at some point since the opening.</summary>
+    public HashSet<string> Came { get; init; } = [];
+
+    /// <summary>How many written opinions were valid at the opening.</summary>
+    public int Written { get; set; }
+
+    /// <summary>The paper count that the scrutineers are asked to confirm.</summary>
+    public EnteredCount? Entered { get; set; }
+}
+
+/// <summary>A paper count as it was entered. A confirmation names its <paramref name="Version"/>, so it never covers a later count.</summary>
+[GenerateSerializer, Immutable, Alias("entered-count")]
+public sealed record EnteredCount([property: Id(0)] long Version, [property: Id(1)] PaperCount Count);
+
+/// <summary>One vote and its ballots. Those of a secret vote are stored only in its seal (ADR 9).</summary>
+internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
+{
+    /// <summary>Ballots share their tables with polls, whose ids have no dot.</summary>
+    public const string Prefix = "vote.";
+
+    private const int Choices = 3;
+    private static readonly TimeSpan MarksKept = TimeSpan.FromHours(24);
+
+    private readonly List<Ballot> _named = [];
+
+    // Three numbers for each line, then one for each electable person: the length gives no write-in away.
+    public SecretTally Tally { get; } = new(Prefix + vote.Id, (Math.Max(vote.Candidates.Length, 1) * Choices) + rolls.Electable.Length);
+    public VoteRecord Vote { get; set; } = vote;
+    public VoteRolls Rolls { get; } = rolls;
+    public string Key => Tally.Poll;
+    public bool IsOpen => Vote.State == VoteState.Open;
+    public bool IsSealed => Vote.Method == VoteMethod.Phone;
+    public int Lines => Math.Max(Vote.Candidates.Length, 1);
+    public int Seats => Math.Max(Vote.Seats, 1);
+    public int Ballots => Tally.Ballots;
+    /// <summary>The key to its counts is gone, so it can't have a result.</summary>
+    public bool Lost { get; private set; }
+    public IEnumerable<Ballot> Named => _named;
+
+    public bool IsVoter(string member) => Rolls.Base.Contains(member) || Rolls.Granted.Contains(member);
+
+    public bool IsScrutineer(string member) => Vote.Scrutineers.Any(one => one.Member == member);
+
+    /// <summary>Whether the paper count has the member written in often enough to be elected.</summary>
+    public bool CountFavours(string member) => WrittenIn(Rolls.Entered?.Count).Any(line => line.Member == member && line.Ayes >= Vote.Needed);
+
+    public bool HasVoted(string member) => Tally.HasVoted(member);
+
+    /// <summary>Recognises a retry, even after the key is gone. Only the voter's device knows the random id.</summary>
+    public bool HasTaken(CastBallot cast) => Tally.HasTaken(cast.By.Member, cast.ClientId);
+
+    public Refusal? Check(CastBallot cast)
+    {
+        if (cast.Choices.Length != Lines || !cast.Choices.All(Enum.IsDefined))
+        {
+            return Rulebook.VoteMarks;
+        }
+
+        if (cast.WriteIns.Length > cast.Choices.Count(static choice => choice == Choice.No) || !AreElectable(cast.WriteIns))
+        {
+            return Rulebook.VoteWriteIn;
+        }
+
+        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats ? Rulebook.VoteOverSeats : null;
+    }
+
+    public bool AreElectable(string[] people) => people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;
+
+    public void Take(CastBallot cast, Draft draft)
+    {
+        int[] places =
+        [
+            .. cast.Choices.Select(static (choice, line) => (line * Choices) + (int)choice),
+            .. cast.WriteIns.Select(person => (Lines * Choices) + PlaceOf(person)),
+        ];
+        if (IsSealed)
+        {
+            Tally.Add(cast.By.Member, cast.ClientId, places);
+            draft.Set(Tally);
+        }
+        else
+        {
+            var ballot = new Ballot(Key, cast.By.Member, cast.ClientId, places);
+            Add(ballot);
+            draft.Add(ballot);
+        }
+    }
+
+    public void Load(IEnumerable<Ballot> ballots, int[]? seal)
+    {
+        foreach (var ballot in ballots)
+        {
+            Add(ballot);
+        }
+
+        Lost = IsSealed && seal is null;
+        if (seal is not null)
+        {
+            Tally.Load(seal);
+        }
+    }
+
+    /// <summary>The vote as it would be closed now. This changes nothing.</summary>
+    public VoteRecord Counted(Marks hands, Marks written)
+    {
+        var paper = Rolls.Entered?.Count;
+        var lines = paper?.Lines ?? [.. Tally.Counts.Chunk(Choices).Take(Lines).Select(static line => new Marks(line[0], line[1], line[2]))];
+        var ballots = paper?.Sums.Valid ?? (Ballots + hands.Total);
+        var granted = Rolls.Granted.Count(Vote.Method == VoteMethod.Open && hands.Total == 0 ? HasVoted : Rolls.Came.Contains);
+        // After a restart, a secret voter who came late and left is known only by their ballot.
+        var present = Math.Clamp(ballots - granted, Rolls.Came.Count(Rolls.Base.Contains), Vote.Base);
+        var needed = Gates.Ayes(Rolls.Majority, Vote.Base, present);
+        // Those who counted the papers can subtract them from the totals, so a few opinions are added only where they could decide.
+        // That must not depend on what they say.
+        var unopened = paper is not null && written.Total < Gates.FewestOnPhones && (lines[0].Ayes >= needed || lines[0].Ayes + written.Total < needed);
+        var motion = Vote.Candidates.Length == 0 ? lines[0].Plus(hands).Plus(unopened ? Marks.None : written) : Marks.None;
+        var result = new VoteResult(ballots, motion.Ayes, motion.Noes, motion.Abstentions, Passed: motion.Ayes >= needed)
+        {
+            Lines =
+            [
+                .. Vote.Candidates.Zip(lines, static (who, line) => new VoteLine(who.Member, who.Name, line.Ayes, line.Noes, line.Abstentions, WrittenIn: false)),
+                .. WrittenIn(paper),
+            ],
+            Written = unopened ? 0 : written.Total,
+            Unopened = unopened ? written.Total : 0,
+            Granted = granted,
+            Hands = hands.Total,
+            Paper = paper?.Sums,
+        };
+        return Vote with { State = VoteState.Closed, Present = present, Needed = needed, Result = result };
+    }
+
+    public IRoomFact Row(DateTimeOffset now) => new VoteRow(Vote, VoteText.Write(Rolls), now, IsSealed && !IsOpen ? now + MarksKept : null);
+
+    private IEnumerable<VoteLine> WrittenIn(PaperCount? paper) =>
+        (paper?.WriteIns.Select(one => (Who: Rolls.Electable[PlaceOf(one.Person)], one.Ayes))
+            ?? Rolls.Electable.Zip(Tally.Counts.Skip(Lines * Choices), static (who, ayes) => (Who: who, Ayes: ayes)))
+        .Where(static one => one.Ayes > 0)
+        .Select(static one => new VoteLine(one.Who.Member, one.Who.Name, one.Ayes, 0, 0, WrittenIn: true));
+
+    private int PlaceOf(string person)
+    {
+        var first = Array.FindIndex(Rolls.Electable, Matches);
+        return first == Array.FindLastIndex(Rolls.Electable, Matches) ? first : -1;
+
+        bool Matches(Candidate one) => one.Member == person || one.Name == person;
+    }
+
+    private void Add(Ballot ballot)
+    {
+        if (ballot.Choices is null)
+        {
+            Tally.Load(ballot);
+        }
+        else
+        {
+            _named.Add(ballot);
+            Tally.Add(ballot.Member, ballot.Id, ballot.Choices);
+        }
+    }
+
+    private sealed record VoteRow(VoteRecord Vote, string Rolls, DateTimeOffset At, DateTimeOffset? ForgetAt) : IRoomFact
+    {
+        RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
+            insert into vote (gathering, id, seq, topic, subject, state, opened_at, forget_at, body, rolls)
+            values ({gathering}, {Vote.Id}, {Vote.Version}, {Vote.Topic}, {Vote.Subject}, {Vote.State}, {At}, {ForgetAt}, {VoteText.Write(Vote)}, {Rolls})
+            on conflict (gathering, id) do update set state = excluded.state, forget_at = excluded.forget_at, body = excluded.body, rolls = excluded.rolls
+            """);
+    }
+}

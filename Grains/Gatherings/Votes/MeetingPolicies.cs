@@ -1,0 +1,94 @@
+using Dapper;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>The rules for meetings that the root's secretary may change.</summary>
+public sealed record MeetingPolicy
+{
+    /// <summary>A resolution opens with exactly half of the voters present.</summary>
+    public bool HalfIsEnough { get; init; } = true;
+
+    /// <summary>A candidate needs over half of those present (实到), not of the base (应到).</summary>
+    public bool ElectByPresent { get; init; }
+
+    /// <summary>党龄 counts from the meeting that voted on the conversion, not from the end of the probation.</summary>
+    public bool AgeFromMeeting { get; init; }
+
+    /// <summary>Staff may stand for 运营官 and 宣传官.</summary>
+    public bool StaffMayStand { get; init; }
+
+    /// <summary>The winner of such a post needs over half the votes, not just the most.</summary>
+    public bool PostsNeedMajority { get; init; }
+
+    /// <summary>How long a meeting's log is kept.</summary>
+    public int LogYears { get; init; } = 3;
+
+    /// <summary>The 党委 that may not approve admissions. Their cases go to the next one up.</summary>
+    public string[] NotApproving { get; init; } = [];
+}
+
+/// <summary>One version of the policy.</summary>
+public sealed record MeetingPolicyVersion(long Version, MeetingPolicy Policy, string Reason, string Source, DateOnly Since);
+
+/// <summary>Changes the policy for meetings held from a given day on.</summary>
+/// <param name="Version">The last version the officer has seen; 0 for the defaults.</param>
+public sealed record SetMeetingPolicy(string? RequestId, long Version, MeetingPolicy Policy, string? Reason, string? Source, DateOnly Since);
+
+/// <summary>A 党委 below the root.</summary>
+[method: ExplicitConstructor]
+public sealed record CommitteeName(string Id, string Name);
+
+/// <summary>Keeps every version of the meeting policy.</summary>
+public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database, HubCalendar calendar) : IFeature
+{
+    private const int MaxLogYears = 30;
+
+    public Task<MeetingPolicy> On(DateOnly day) => On(database, day);
+
+    internal static async Task<MeetingPolicy> On(HubDatabase database, DateOnly day) =>
+        await database.First<string>($"select body from meeting_policy where since <= {day} order by version desc limit 1") is { } body
+            ? VoteText.Read<MeetingPolicy>(body)
+            : new MeetingPolicy();
+
+    /// <summary>Newest first. The newest may not apply yet.</summary>
+    public async Task<MeetingPolicyVersion[]> Versions() =>
+    [
+        .. (await database.Query<Row>($"select version, body, reason, source, since from meeting_policy order by version desc"))
+            .Select(static row => new MeetingPolicyVersion(row.Version, VoteText.Read<MeetingPolicy>(row.Body), row.Reason, row.Source, row.Since)),
+    ];
+
+    /// <summary>The root is left out: it always approves, because nobody is above it.</summary>
+    public Task<IReadOnlyList<CommitteeName>> Committees() => database.Query<CommitteeName>(
+        $"select id, name from node where kind = {NodeKind.Committee} and parent is not null and dissolved_at is null order by path");
+
+    public Task<Refusal?> Set(Actor by, SetMeetingPolicy asked) => commands.Run(by.Member, asked.RequestId, $"meeting-policy {asked.Version}", async now =>
+    {
+        if (Rights.AskPolicy(by) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (VoteText.Line(asked.Reason) is not { } reason || VoteText.Line(asked.Source) is not { } source)
+        {
+            return Rulebook.PolicyReason;
+        }
+
+        if (asked.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null } || asked.Since < calendar.DateOf(now))
+        {
+            return Rulebook.MeetingPolicy;
+        }
+
+        var policy = asked.Policy with { NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(asked.Policy.NotApproving)] };
+        return asked.Version != (await Versions()).Length ? Rulebook.VotePolicyVersion : new Changes()
+            .Must($"""
+                insert into meeting_policy (version, body, reason, source, since)
+                values ({asked.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {asked.Since})
+                """)
+            .Audit(VoteActions.Policy, "meeting-policy", $"version {asked.Version + 1}");
+    });
+
+    [method: ExplicitConstructor]
+    private sealed record Row(long Version, string Body, string Reason, string Source, DateOnly Since);
+}

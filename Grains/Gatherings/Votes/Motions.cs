@@ -1,0 +1,24 @@
+namespace Grains.Gatherings;
+
+/// <summary>Motions in the chair's own words. Their result goes into the minutes and changes nothing else.</summary>
+public sealed class Motions : IVoteTopic, IFeature
+{
+    public const string Resolution = "resolution";
+    public const string Personnel = "personnel";
+
+    public bool Handles(string topic) => topic is Resolution or Personnel;
+
+    public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => Task.FromResult<Proposal>(VoteText.Line(asked.Title) switch
+    {
+        null => Rulebook.VoteTitle,
+        _ when asked.Subject.Length > 0 => Rulebook.Invalid,
+        var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) => Rulebook.VoteRepeated,
+        var title when asked.Topic == Resolution => new Motion(title, VoteRule.Resolution),
+        var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
+        _ => Rulebook.VoteTopic,
+    });
+
+    // If one voter came or left in between, the difference between two secret results would be that voter's ballot.
+    private static bool Decided(VoteRecord vote, string title) =>
+        vote is { Method: VoteMethod.Phone, State: VoteState.Closed } && vote.Title.Where(char.IsLetterOrDigit).SequenceEqual(title.Where(char.IsLetterOrDigit));
+}

@@ -1,0 +1,103 @@
+namespace Grains.Gatherings;
+
+/// <summary>The votes of a meeting, and who counts in them.</summary>
+internal sealed class VoteBook(AttendanceBook attendance)
+{
+    private readonly List<BallotBox> _boxes = [];
+    private readonly HashSet<string> _excluded = [];
+    private readonly HashSet<string> _voters = [], _present = [], _onSite = [];
+    // Those who lose their vote only become more, so their number says whether there are new ones.
+    private readonly RosterMoves<(int Lost, int Excluded, bool Late)> _uncounted = new(attendance);
+    private readonly RosterMoves<BallotBox> _unnoted = new(attendance);
+
+    public MeetingPolicy Policy { get; set; } = new();
+    /// <summary>The meeting was held on paper and entered later.</summary>
+    public bool Late { get; set; }
+    /// <summary>Members who have lost their vote since the meeting opened.</summary>
+    public HashSet<string> Lost { get; } = [];
+    public List<WrittenOpinions> Announced { get; } = [];
+    public VoteRecord[] All => [.. _boxes.Select(static box => box.Vote)];
+    /// <summary>Only one vote is open at a time.</summary>
+    public BallotBox? Open => _boxes is [.., { IsOpen: true } last] ? last : null;
+    public IEnumerable<Attendee> Base => attendance.People.Where(IsOfBase);
+    public IEnumerable<Attendee> Granted => attendance.People.Where(who => HasVote(who) && who.Line!.Granted);
+
+    public BallotBox? Find(string vote) => _boxes.Find(box => box.Vote.Id == vote);
+
+    public void Add(BallotBox box) => _boxes.Add(box);
+
+    public WrittenOpinions? OpinionsOn(VoteRecord vote) => Announced.Find(one => one.Vote.Topic == vote.Topic && one.Vote.Subject == vote.Subject);
+
+    public bool IsPresent(Attendee who, VoteMethod method) => Late ? who.FirstIn is not null : who.OnSite || (who.Connected && method != VoteMethod.Paper);
+
+    /// <summary>Goes with every frame, so it looks only at those who have come or gone since the last one.</summary>
+    public VotingCounts Count()
+    {
+        foreach (var who in _uncounted.Take((Lost.Count, _excluded.Count, Late)))
+        {
+            var counts = IsOfBase(who);
+            Keep(_voters, who, counts);
+            Keep(_present, who, counts && IsPresent(who, VoteMethod.Open));
+            Keep(_onSite, who, counts && IsPresent(who, VoteMethod.Paper));
+        }
+
+        return new VotingCounts(_voters.Count, _present.Count, _onSite.Count, Gates.Present(VoteRule.Resolution, _voters.Count, Policy.HalfIsEnough), Open?.Ballots ?? 0);
+
+        static void Keep(HashSet<string> some, Attendee who, bool among) => _ = among ? some.Add(who.Member) : some.Remove(who.Member);
+    }
+
+    /// <summary>Why the member can't vote in the open vote or, if none is open, in this meeting.</summary>
+    public Refusal? AskVoter(string member)
+    {
+        if (Open is { } box && box.IsVoter(member))
+        {
+            return OpinionsOn(box.Vote)?.Has(member) == true ? Rulebook.VoteWritten : null;
+        }
+
+        return attendance.Find(member)?.Line switch
+        {
+            null => Rulebook.PollNotOnRoster,
+            { Eligible: false } line => Rights.Ask(line.Belonging, Right.Vote) ?? Rulebook.RightGuestHere,
+            _ when _excluded.Contains(member) => Rulebook.VoteExcluded,
+            _ when Lost.Contains(member) => Rulebook.VoteLost,
+            _ when Open is null => null,
+            { Granted: true } => Rulebook.VoteGranted,
+            _ => Rulebook.VoteNotVoter,
+        };
+    }
+
+    /// <summary>Adds the voters who came late to those present at the open vote.</summary>
+    public void NoteArrivals() => Open?.Rolls.Came.UnionWith(Voters(_unnoted.Take(Open), Open.Vote.Method));
+
+    /// <summary>The most hands that the chair may enter.</summary>
+    public int HandsLeft() => Open is { Vote: { Method: VoteMethod.Open, Candidates: [] } } box ? Voters(attendance.People, VoteMethod.Paper).Count(member => !box.HasVoted(member)) : 0;
+
+    public void ApplyExclusions(BallotBox box) => _excluded.UnionWith(box.Vote.Passed ? box.Rolls.Excludes : []);
+
+    public void Load(VoteRows rows, PollRows polls)
+    {
+        var ballots = polls.Ballots.ToLookup(static ballot => ballot.Poll);
+        var seals = polls.Counts.ToDictionary(static count => count.Poll, static count => count.Counts);
+        Late = rows.Late;
+        foreach (var box in rows.Boxes)
+        {
+            box.Load(ballots[box.Key], seals.GetValueOrDefault(box.Key));
+            box.Rolls.Came.UnionWith(box.Named.Select(static ballot => ballot.Member));
+            Add(box);
+            ApplyExclusions(box);
+        }
+
+        foreach (var opinions in rows.Announced.Select(static vote => new WrittenOpinions(vote)))
+        {
+            opinions.Load(seals.GetValueOrDefault(opinions.Key) ?? []);
+            Announced.Add(opinions);
+        }
+    }
+
+    private bool HasVote(Attendee who) => who.Eligible && !Lost.Contains(who.Member) && !_excluded.Contains(who.Member);
+
+    private bool IsOfBase(Attendee who) => HasVote(who) && !who.Line!.Granted;
+
+    private IEnumerable<string> Voters(IEnumerable<Attendee> people, VoteMethod method) =>
+        people.Where(who => IsPresent(who, method) && AskVoter(who.Member) is null).Select(static who => who.Member);
+}

@@ -1,0 +1,205 @@
+using Grains.Registry;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// Decides <see cref="VoteOrder"/>s in the room's turn: who may give them, and what the topic says. It reads everything before it
+/// changes the room, so a database failure leaves the room as it was.
+/// </summary>
+internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions phones, HubCalendar calendar) : IFeature
+{
+    private const int MostVotes = 200;
+    private const int MostNames = 500;
+
+    public async Task<VoteAnswer> Decide(Room room, Draft draft, Actor by, VoteOrder order)
+    {
+        room.Votes.NoteArrivals();
+        return order switch
+        {
+            _ when !room.Charter.Type.Votes() => Rulebook.VoteKind,
+            OpenVote or CloseVote or VoidVote when room.AskChair(by) is not null => Rulebook.ChairOnly,
+            OpenVote open => await Open(room, draft, by, open.Asked),
+            CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(room, draft, by, box, close.Hands ?? Marks.None),
+            VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, by, box, end.Reason),
+            EnterCount enter when room.Votes.Find(enter.Vote) is { } box => Enter(room, draft, by, box, enter.Count),
+            ConfirmCount confirm when room.Votes.Find(confirm.Vote) is { } box => await Confirm(room, draft, by, box, confirm.Version),
+            AnnounceVote announce => await Announce(room, draft, by, announce),
+            SendOpinion opinion => Opine(room, draft, by, opinion),
+            _ => Rulebook.NotFound,
+        };
+    }
+
+    public async Task<ChairDesk> Desk(Room room, DateTimeOffset now) => new(
+        await Offers(MeetingOf(room, now)),
+        await Methods(room, now),
+        [.. Voting.MayScrutinise(room).Take(MostNames)],
+        room.Votes.HandsLeft());
+
+    private async Task<VoteMethod[]> Methods(Room room, DateTimeOffset now) =>
+        room.Votes.Late ? [VoteMethod.Paper]
+        : await phones.Allows(room.Charter.Node, calendar.DateOf(now)) ? Enum.GetValues<VoteMethod>()
+        : [VoteMethod.Open, VoteMethod.Paper];
+
+    private async Task<VoteAnswer> Open(Room room, Draft draft, Actor by, VoteRequest asked)
+    {
+        if (room.Votes.Find(asked.Id) is { } known)
+        {
+            return known.Vote.Topic == asked.Topic && known.Vote.Subject == asked.Subject ? VoteAnswer.Done : Rulebook.Conflict;
+        }
+
+        asked = asked with { Note = PlainText.Clean(asked.Note, lines: true) };
+        if (AskOpen(room, asked) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var proposal = TopicOf(asked.Topic) is { } topic ? await topic.Propose(MeetingOf(room, draft.At), asked) : Rulebook.VoteTopic;
+        if (proposal.Motion is not { } motion)
+        {
+            return proposal.Refusal!;
+        }
+
+        return asked.Method switch
+        {
+            not VoteMethod.Paper when room.Votes.Late => Rulebook.VoteOnPaper,
+            VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => Rulebook.VoteSecret,
+            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) => Rulebook.VotePhones,
+            _ => new Voting(room, draft).Open(by, asked, motion),
+        };
+    }
+
+    private static Refusal? AskOpen(Room room, VoteRequest asked) =>
+        !Room.IsClientId(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RoomLimits.ClientIdLength } ? Rulebook.Invalid
+        : !room.TakesVotes ? Rulebook.NotOpen
+        : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? Rulebook.VoteTitle
+        : room.Votes.Open is not null ? Rulebook.VoteRunning
+        : room.Votes.All.Length >= MostVotes ? Rulebook.VoteTooMany
+        : null;
+
+    private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) => box.Vote switch
+    {
+        { State: VoteState.Closed } => VoteAnswer.Done,
+        { State: VoteState.Void } => Rulebook.VoteOver,
+        { Method: VoteMethod.Paper } => Rulebook.VoteOnPaper,
+        { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost => Rulebook.VoteFewBallots,
+        _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(Rulebook.VoteHands, "hands"),
+        _ => await Conclude(room, draft, by, box, hands, confirmed: null),
+    };
+
+    private static VoteAnswer Void(Room room, Draft draft, Actor by, BallotBox box, string? typed) => box.Vote.State switch
+    {
+        VoteState.Void => VoteAnswer.Done,
+        VoteState.Closed => Rulebook.VoteOver,
+        _ => VoteText.Line(typed) is { } reason ? new Voting(room, draft).Void(box, by.Member, reason) : new VoteAnswer(Rulebook.VoteReason, "reason"),
+    };
+
+    private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) => box switch
+    {
+        _ when room.AskChair(by) is not null && !box.IsScrutineer(by.Member) => Rulebook.VoteScrutineerOnly,
+        { Vote.Method: not VoteMethod.Paper } => Rulebook.VoteNotPaper,
+        { IsOpen: false } => Rulebook.VoteOver,
+        _ => new Voting(room, draft).Enter(by, box, count),
+    };
+
+    private async Task<VoteAnswer> Confirm(Room room, Draft draft, Actor by, BallotBox box, long version)
+    {
+        if (!box.IsScrutineer(by.Member))
+        {
+            return Rulebook.VoteScrutineerOnly;
+        }
+
+        if (box.Vote.Confirmed?.Contains(by.Member) == true)
+        {
+            return VoteAnswer.Done;
+        }
+
+        if (box.Rolls.Entered?.Version != version)
+        {
+            return box.IsOpen ? Rulebook.VoteRecounted : Rulebook.VoteOver;
+        }
+
+        if (box.CountFavours(by.Member))
+        {
+            return Rulebook.VoteScrutineerElected;
+        }
+
+        string[] confirmed = [.. box.Vote.Confirmed!, by.Member];
+        return confirmed.Length < Voting.FewestScrutineers
+            ? new Voting(room, draft).Publish(box, box.Vote with { Confirmed = confirmed }, by.Member, VoteActions.Confirm)
+            : await Conclude(room, draft, by, box, Marks.None, confirmed);
+    }
+
+    private async Task<VoteAnswer> Conclude(Room room, Draft draft, Actor by, BallotBox box, Marks hands, string[]? confirmed)
+    {
+        var voting = new Voting(room, draft);
+        if (voting.IsLost(box))
+        {
+            return Rulebook.VoteOver;
+        }
+
+        var counted = box.Counted(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with { Confirmed = confirmed };
+        var conclusion = await TopicOf(counted.Topic)!.Conclude(MeetingOf(room, draft.At), counted);
+        return conclusion.Changes.Refusal is { } refusal ? refusal : voting.Close(by, box, counted, conclusion);
+    }
+
+    private async Task<VoteAnswer> Announce(Room room, Draft draft, Actor by, AnnounceVote asked)
+    {
+        if (!room.RunsVotes(by) || !room.Charter.IsAhead(room.Terms, draft.At))
+        {
+            return room.RunsVotes(by) ? Rulebook.HasOpened : Rulebook.ChairOnly;
+        }
+
+        var announced = room.Votes.Announced.Find(one => one.Vote.Subject == asked.Subject);
+        var changes = new Changes().Audit(VoteActions.Announce, room.Id, $"{asked.Subject} {(asked.On ? "added" : "removed")}");
+        if (announced is not null && !asked.On)
+        {
+            room.Votes.Announced.Remove(announced);
+            draft.Set(new BallotCount(announced.Key, Counts: null));
+            draft.Add(changes.Must($"delete from announced_vote where gathering = {room.Id} and subject = {asked.Subject}"), by.Member);
+        }
+        else if (announced is null && asked.On)
+        {
+            var offers = await Offers(MeetingOf(room, draft.At));
+            if (Array.Find(offers, one => one.Subject == asked.Subject && one.Topic is BranchVotes.Admission or BranchVotes.Conversion) is not { } vote)
+            {
+                return Rulebook.VoteTopic;
+            }
+
+            room.Votes.Announced.Add(new WrittenOpinions(vote));
+            draft.Add(
+                changes.Must($"insert into announced_vote (gathering, subject, topic, title) values ({room.Id}, {vote.Subject}, {vote.Topic}, {vote.Title})"),
+                by.Member);
+        }
+
+        return VoteAnswer.Done;
+    }
+
+    private static VoteAnswer Opine(Room room, Draft draft, Actor by, SendOpinion opinion)
+    {
+        if ((room.Charter.IsAhead(room.Terms, draft.At) ? room.AskVoter(by) : Rulebook.OpinionLate) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (room.Votes.Announced.Find(one => one.Vote.Subject == opinion.Subject) is not { } opinions)
+        {
+            return Rulebook.NotFound;
+        }
+
+        opinions.Set(by.Member, opinion.Choice);
+        draft.Set(opinions.Seal());
+        return VoteAnswer.Done;
+    }
+
+    private IVoteTopic? TopicOf(string name) => topics.FirstOrDefault(topic => topic.Handles(name));
+
+    private async Task<VoteOffer[]> Offers(Meeting meeting) =>
+        [.. (await Task.WhenAll(topics.Select(topic => topic.Offers(meeting)))).SelectMany(static offers => offers)];
+
+    private Meeting MeetingOf(Room room, DateTimeOffset now) => new(
+        room.Charter, now, calendar.DateOf(room.HeldAt), room.Votes.Late, room.Votes.Policy,
+        [.. room.Attendance.People.Select(static who => who.Line).OfType<RosterLine>()], room.Votes.All)
+    {
+        Excluding = room.Votes.Open?.Rolls.Excludes ?? [],
+    };
+}

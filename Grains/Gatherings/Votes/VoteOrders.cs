@@ -1,0 +1,60 @@
+namespace Grains.Gatherings;
+
+/// <summary>One voter's ballot. Ballots are batched like messages, but never logged or audited.</summary>
+/// <param name="Choices">One for a motion; otherwise one for each candidate, in ballot order.</param>
+/// <param name="WriteIns">Members' ids, or names that only one electable member has.</param>
+[GenerateSerializer, Immutable, Alias("cast-ballot")]
+public sealed record CastBallot(
+    Actor By, [property: Id(0)] string Vote, [property: Id(1)] string ClientId, [property: Id(2)] Choice[] Choices, [property: Id(3)] string[] WriteIns)
+    : RoomCommand(By)
+{
+    // A retry gets the same answer after the meeting has ended.
+    internal override Phase During => Phase.Open | Phase.Over;
+
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(new Voting(room, draft).Cast(this), At: draft.At, ClientId: ClientId);
+
+    /// <summary>Leaves out the voter and the choices, so that no log can show them.</summary>
+    public override string ToString() => $"{nameof(CastBallot)} {Vote}";
+}
+
+/// <summary>A step in running a vote. Unlike a <see cref="RoomCommand"/>, it may read the database. Sent twice, it happens once.</summary>
+[GenerateSerializer, Immutable, Alias("vote-order")]
+public abstract record VoteOrder;
+
+[GenerateSerializer, Immutable, Alias("open-vote")]
+public sealed record OpenVote([property: Id(0)] VoteRequest Asked) : VoteOrder;
+
+/// <summary>The show of hands comes with the close, so that nobody can raise a hand and then vote on a phone.</summary>
+[GenerateSerializer, Immutable, Alias("close-vote")]
+public sealed record CloseVote([property: Id(0)] string Vote, [property: Id(1)] Marks? Hands = null) : VoteOrder;
+
+[GenerateSerializer, Immutable, Alias("void-vote")]
+public sealed record VoidVote([property: Id(0)] string Vote, [property: Id(1)] string? Reason) : VoteOrder;
+
+[GenerateSerializer, Immutable, Alias("enter-count")]
+public sealed record EnterCount([property: Id(0)] string Vote, [property: Id(1)] PaperCount Count) : VoteOrder;
+
+/// <summary>A scrutineer confirms the <see cref="EnteredCount"/> of this version.</summary>
+[GenerateSerializer, Immutable, Alias("confirm-count")]
+public sealed record ConfirmCount([property: Id(0)] string Vote, [property: Id(1)] long Version) : VoteOrder;
+
+/// <summary>Puts a person's admission or conversion on the agenda of a planned meeting, or takes it off.</summary>
+[GenerateSerializer, Immutable, Alias("announce-vote")]
+public sealed record AnnounceVote([property: Id(0)] string Subject, [property: Id(1)] bool On) : VoteOrder;
+
+/// <summary>书面意见. A later one replaces an earlier one.</summary>
+[GenerateSerializer, Immutable, Alias("send-opinion")]
+public sealed record SendOpinion([property: Id(0)] string Subject, [property: Id(1)] Choice Choice) : VoteOrder
+{
+    /// <summary>Leaves out the choice, so that no log can show it.</summary>
+    public override string ToString() => nameof(SendOpinion);
+}
+
+/// <summary>Done, or a refusal with the field it is about.</summary>
+[GenerateSerializer, Immutable, Alias("vote-answer")]
+public sealed record VoteAnswer([property: Id(0)] Refusal? Refusal, [property: Id(1)] string? Field = null)
+{
+    public static readonly VoteAnswer Done = new(Refusal: null);
+
+    public static implicit operator VoteAnswer(Refusal refusal) => new(refusal, null);
+}

@@ -1,0 +1,271 @@
+using Grains.Notifications;
+
+namespace Grains.Gatherings;
+
+/// <summary>Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the reading.</summary>
+internal sealed class Voting(Room room, Draft draft)
+{
+    public const int FewestScrutineers = 2;
+    private const int MostScrutineers = 10;
+    private const string Hub = "hub";
+    private static readonly TimeSpan Overtime = TimeSpan.FromMinutes(60);
+
+    private VoteBook Book => room.Votes;
+
+    public VoteAnswer Open(Actor by, VoteRequest asked, Motion motion)
+    {
+        var rolls = Freeze(motion, asked.Method);
+        var (voters, present) = (rolls.Base.Count, rolls.Came.Count(rolls.Base.Contains));
+        var gate = Gates.Present(motion.Rule, voters, Book.Policy.HalfIsEnough);
+        if (AskGate(voters, present, gate, asked.Method) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (Scrutineers(asked, motion) is not { } scrutineers)
+        {
+            return new VoteAnswer(Rulebook.VoteScrutineers, "scrutineers");
+        }
+
+        var needed = Gates.Ayes(rolls.Majority, voters, present);
+        var vote = new VoteRecord(asked.Id, asked.Topic, asked.Subject, motion.Title, motion.Rule, asked.Method, VoteState.Open, voters, present, gate, needed)
+        {
+            Item = room.Proceedings.Current > 0 ? room.Proceedings.Current : null,
+            HallTitle = motion.HallTitle ?? motion.Title,
+            Candidates = motion.Candidates,
+            Seats = motion.Seats,
+            Scrutineers = scrutineers,
+            Months = motion.Months,
+            Note = asked.Note,
+        };
+        var box = new BallotBox(vote, rolls);
+        Book.Add(box);
+        LapseOpinions(box);
+        if (box.IsSealed)
+        {
+            draft.Set(box.Tally);
+        }
+
+        return Publish(box, vote, by.Member, VoteActions.Open);
+    }
+
+    public Refusal? Cast(CastBallot cast)
+    {
+        if (room.Attendance.Find(cast.By.Member) is not { } who || Book.Find(cast.Vote) is not { } box)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (box.HasTaken(cast))
+        {
+            return null;
+        }
+
+        if ((Book.AskVoter(who.Member) ?? AskBallot(box, who) ?? box.Check(cast)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        box.Rolls.Came.Add(who.Member);
+        box.Take(cast, draft);
+        return null;
+    }
+
+    public VoteAnswer Enter(Actor by, BallotBox box, PaperCount count)
+    {
+        if (count.Lines.Length != box.Lines)
+        {
+            return new VoteAnswer(Rulebook.PaperLine, "lines");
+        }
+
+        if (!box.AreElectable([.. count.WriteIns.Select(static one => one.Person)]))
+        {
+            return new VoteAnswer(Rulebook.PaperWriteIns, "writeIns");
+        }
+
+        if (PaperDesk.Check(count, box.Rolls.Came.Count, box.Seats) is { } wrong)
+        {
+            return wrong;
+        }
+
+        if (PaperDesk.IsVoid(count))
+        {
+            Audit(box, by.Member, VoteActions.Count);
+            return Void(box, by.Member, $"收回 {count.Sums.Returned} 张，多于发出的 {count.Sums.Issued} 张，须重新投票");
+        }
+
+        // A retry must not undo a confirmation.
+        if (VoteText.Write(count) == VoteText.Write(box.Rolls.Entered?.Count))
+        {
+            return VoteAnswer.Done;
+        }
+
+        box.Rolls.Entered = new EnteredCount(draft.NextSeq, count);
+        return Publish(box, box.Vote with { Confirmed = [] }, by.Member, VoteActions.Count);
+    }
+
+    public VoteAnswer Close(Actor by, BallotBox box, VoteRecord counted, Conclusion conclusion)
+    {
+        var result = counted.Result! with { Elected = conclusion.Elected, Tied = conclusion.Tied, Passed = counted.Passed || conclusion.Elected.Length > 0 };
+        if (result.Hands > 0 || result.Paper is not null)
+        {
+            Audit(box, by.Member, result.Hands > 0 ? VoteActions.Hands : VoteActions.Confirm);
+        }
+
+        if (Book.OpinionsOn(counted) is { } opinions)
+        {
+            opinions.KeepOnly([]);
+            draft.Set(opinions.Seal());
+        }
+
+        draft.Add(conclusion.Changes, by.Member);
+        End(box, counted with { Result = result, Resolution = conclusion.Resolution }, by.Member, VoteActions.Close);
+        Book.ApplyExclusions(box);
+        return VoteAnswer.Done;
+    }
+
+    public VoteAnswer Void(BallotBox box, string by, string reason) =>
+        End(box, box.Vote with { State = VoteState.Void, VoidReason = reason }, by, VoteActions.Void);
+
+    /// <summary>Time never closes a vote. It only voids one that was abandoned or can no longer be counted.</summary>
+    public void Beat(DateTimeOffset overtimeBegins)
+    {
+        if (Book.Open is not { } box)
+        {
+            return;
+        }
+
+        Book.NoteArrivals();
+        if (IsLost(box))
+        {
+            Void(box, Hub, "系统故障后无法读取已收到的票，须重新投票");
+        }
+        else if (draft.At >= overtimeBegins + Overtime)
+        {
+            Void(box, Hub, "会议预定结束 60 分钟后仍未结束表决");
+        }
+    }
+
+    public bool IsLost(BallotBox box) => box.Lost || box.Rolls.Written != (Book.OpinionsOn(box.Vote)?.Sum.Total ?? 0);
+
+    /// <summary>Stores the vote's new state, shows it to the room and audits the step.</summary>
+    public VoteAnswer Publish(BallotBox box, VoteRecord vote, string by, string action)
+    {
+        box.Vote = vote with { Version = draft.NextSeq };
+        room.Write(draft, new Entry(draft.NextSeq, EntryKind.Vote, draft.At) { Vote = box.Vote });
+        draft.Add(box.Row(draft.At));
+        Audit(box, by, action);
+        if (Book.Late)
+        {
+            Notify(vote, ring: action == VoteActions.Open);
+        }
+
+        return VoteAnswer.Done;
+    }
+
+    private VoteAnswer End(BallotBox box, VoteRecord vote, string by, string action)
+    {
+        if (box.IsSealed)
+        {
+            draft.End(box.Tally);
+        }
+
+        // With these, a reader of the database could subtract one vote from another, or the paper from the written opinions.
+        box.Rolls.Came.Clear();
+        box.Rolls.Entered = null;
+        return Publish(box, vote, by, action);
+    }
+
+    private VoteRolls Freeze(Motion motion, VoteMethod method)
+    {
+        Attendee[] voters = [.. Book.Base.Where(who => motion.Voters?.Contains(who.Member) != false)];
+        Attendee[] granted = motion is { Rule: VoteRule.Resolution, Voters: null, Excludes: [] } ? [.. Book.Granted] : [];
+        var electable = (motion.WriteIns ? voters : [])
+            .ExceptBy([.. motion.Barred, .. motion.Candidates.Select(static one => one.Member)], static who => who.Member);
+        var byPresent = motion is { Rule: VoteRule.Election, Majority: Majority.Base } && Book.Policy.ElectByPresent;
+        return new VoteRolls(Ids(voters), Ids(granted), [.. electable.Select(Named)], byPresent ? Majority.Present : motion.Majority, motion.Excludes)
+        {
+            Came = Ids(voters.Concat(granted).Where(who => Book.IsPresent(who, method))),
+        };
+
+        static HashSet<string> Ids(IEnumerable<Attendee> people) => [.. people.Select(static who => who.Member)];
+    }
+
+    private static Refusal? AskGate(int voters, int present, int gate, VoteMethod method)
+    {
+        if (voters == 0)
+        {
+            return Rulebook.VoteNoBase;
+        }
+
+        if (present >= gate)
+        {
+            return method == VoteMethod.Phone && present < Gates.FewestOnPhones ? Rulebook.VoteFewPhones : null;
+        }
+
+        var (zh, en) = method == VoteMethod.Paper ? ("在现场", "on site") : ("到会", "present");
+        return Rulebook.VoteGate with
+        {
+            Zh = $"还差 {gate - present} 人：这项表决需 {gate} 人{zh}。",
+            En = $"{gate - present} more needed: this vote needs {gate} voters {en}.",
+        };
+    }
+
+    private static Refusal? AskBallot(BallotBox box, Attendee who) => box switch
+    {
+        { IsOpen: false } or { Lost: true } => Rulebook.VoteOver,
+        { Vote.Method: VoteMethod.Paper } => Rulebook.VoteOnPaper,
+        _ when box.HasVoted(who.Member) => Rulebook.VoteCast,
+        _ => who.Inside ? null : Rulebook.NotInside,
+    };
+
+    /// <summary>Null if the people named can't do it.</summary>
+    private Candidate[]? Scrutineers(VoteRequest asked, Motion motion)
+    {
+        if (asked.Method != VoteMethod.Paper)
+        {
+            return [];
+        }
+
+        var named = motion.Scrutineers.Length > 0 ? motion.Scrutineers : asked.Scrutineers ?? [];
+        Candidate[] able =
+        [
+            .. MayScrutinise(room).IntersectBy(named, static who => who.Member)
+                .ExceptBy([asked.Subject, .. motion.Candidates.Select(static one => one.Member)], static who => who.Member),
+        ];
+        return able.Length is >= FewestScrutineers and <= MostScrutineers ? able : null;
+    }
+
+    public static IEnumerable<Candidate> MayScrutinise(Room room) =>
+        room.Attendance.People.Where(who => who.Expected && room.Votes.IsPresent(who, VoteMethod.Paper)).Select(Named);
+
+    // A meeting that was entered later has no room in which its chair and scrutineers would see the change.
+    private void Notify(VoteRecord vote, bool ring)
+    {
+        var notices = new Changes().Tell(room.Charter.Summoner, NoticeKinds.Me, room.Charter.Summoner);
+        foreach (var (member, _) in vote.Scrutineers)
+        {
+            notices.Tell(member, NoticeKinds.Me, member);
+            if (ring)
+            {
+                notices.May(new Word(member, Urgency.Soon, draft.At, Reasons.Scrutiny).Line);
+            }
+        }
+
+        draft.Add(notices, Hub);
+    }
+
+    private void LapseOpinions(BallotBox box)
+    {
+        if (Book.OpinionsOn(box.Vote) is { } opinions)
+        {
+            opinions.KeepOnly(box.Rolls.Base.Except(box.Rolls.Came));
+            box.Rolls.Written = opinions.Sum.Total;
+            draft.Set(opinions.Seal());
+        }
+    }
+
+    private void Audit(BallotBox box, string by, string action) => draft.Audit(by, action, room.Id, box.Vote.Id);
+
+    private static Candidate Named(Attendee who) => new(who.Member, who.Name);
+}

@@ -1,0 +1,37 @@
+using System.Runtime.InteropServices;
+
+namespace Grains.Gatherings;
+
+/// <summary>
+/// The 书面意见 on one announced vote. Each must stay with its voter until the vote ends, because it lapses if the voter comes.
+/// So they are stored only inside a seal, whose key is destroyed with the result.
+/// </summary>
+internal sealed class WrittenOpinions(VoteOffer vote)
+{
+    public const string Prefix = "opinion.";
+
+    private Dictionary<long, Choice> _choices = [];
+
+    public VoteOffer Vote => vote;
+    public string Key => Prefix + vote.Subject;
+    public Marks Sum => new(Count(Choice.Aye), Count(Choice.No), Count(Choice.Abstain));
+
+    public bool Has(string member) => _choices.ContainsKey(SecretTally.NumberOf(member));
+
+    public void Set(string member, Choice choice) => _choices[SecretTally.NumberOf(member)] = choice;
+
+    public void KeepOnly(IEnumerable<string> members) => _choices = _choices.IntersectBy(members.Select(SecretTally.NumberOf), static one => one.Key).ToDictionary();
+
+    /// <summary>Without opinions, the seal and its key are destroyed.</summary>
+    public BallotCount Seal()
+    {
+        long[] pairs = [.. _choices.SelectMany(static one => new[] { one.Key, (long)one.Value })];
+        return new BallotCount(Key, pairs.Length == 0 ? null : MemoryMarshal.Cast<long, int>(pairs).ToArray()) { KeepsKey = true };
+    }
+
+    // Older seals are padded with zeros.
+    public void Load(int[] seal) => _choices = MemoryMarshal.Cast<int, long>(seal).ToArray().Chunk(2)
+        .Where(static pair => pair[0] != 0).ToDictionary(static pair => pair[0], static pair => (Choice)pair[1]);
+
+    private int Count(Choice choice) => _choices.Values.Count(one => one == choice);
+}

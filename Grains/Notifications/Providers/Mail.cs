@@ -1,0 +1,180 @@
+using System.Security.Cryptography;
+using System.Text;
+using Grains.Admin;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using MimeKit;
+
+namespace Grains.Notifications;
+
+/// <summary>The server that takes the hub's mail. Without <see cref="Host"/> the channel is off.</summary>
+[Section("Mail", Applies.OnServer)]
+public sealed class MailOptions : IChannelSettings
+{
+    public string Host { get; set; } = "";
+
+    /// <summary>465 speaks TLS from the first byte, any other begins with it (STARTTLS).</summary>
+    public int Port { get; set; } = 465;
+
+    /// <summary>False only where the way to the server is safe by itself.</summary>
+    public bool Tls { get; set; } = true;
+
+    public string User { get; set; } = "";
+
+    public string Password { get; set; } = "";
+
+    /// <summary>The sender's address.</summary>
+    public string From { get; set; } = "";
+
+    IEnumerable<string> IChannelSettings.Faults(string name)
+    {
+        foreach (var missing in SettingFaults.Missing(name, (nameof(Host), Host.Length > 0), (nameof(From), From.Length > 0))
+            .Concat(SettingFaults.Missing(name, (nameof(User), User.Length > 0), (nameof(Password), Password.Length > 0))))
+        {
+            yield return missing;
+        }
+
+        if (From.Length > 0 && !MailboxAddress.TryParse(From, out _))
+        {
+            yield return $"{name}:{nameof(From)} has to be a mail address";
+        }
+
+        if (Port is < 1 or > 65_535)
+        {
+            yield return $"{name}:{nameof(Port)} lies between 1 and 65535";
+        }
+    }
+}
+
+/// <summary>Mail through the company's server, to addresses that their owners have confirmed.</summary>
+public sealed partial class Mail(IOptions<MailOptions> options, IOptions<InboxOptions> hub, TimeProvider clock, ILogger<Mail> log, RestoreHold? hold = null) : IChannel, ITriable, IFeature
+{
+    private const int ImplicitTls = 465;
+    private static readonly TimeSpan CallMost = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Again = TimeSpan.FromMinutes(1);
+    private DateTimeOffset _until;
+
+    public Way Way => Way.Mail;
+
+    public bool IsOn => options.Value.Host.Length > 0;
+
+    /// <summary>They go one by one through one connection: nobody sees who else got it.</summary>
+    public int AtOnce => 20;
+
+    public Task<Delivery> Send(IReadOnlyCollection<string> addresses, MessageCard card) =>
+        Send(addresses, card.Text, $"{new Uri(hub.Value.Url, card.Path)}\n");
+
+    /// <summary>An address that a mail can go to, as it is stored; null: it is none, or more than that.</summary>
+    internal static string? Read(string? typed) =>
+        typed is { Length: <= 254 } && typed.All(static sign => sign > ' ') && MailboxAddress.TryParse(typed, out var box) && box.Address == typed
+            && box.Name is null or "" && typed.Split('@') is [_, var domain] && IsName(domain)
+            ? typed.ToLowerInvariant() : null;
+
+    /// <summary>A domain, and not the number of a machine.</summary>
+    private static bool IsName(string domain) =>
+        Uri.CheckHostName(domain) == UriHostNameType.Dns && domain.LastIndexOf('.') is > 0 and var dot && domain[(dot + 1)..].Any(char.IsLetter);
+
+    internal async Task<Delivery> Send(IReadOnlyCollection<string> addresses, string subject, string text)
+    {
+        if (hold is not null && await hold.IsOn())
+        {
+            return Delivery.Held(addresses);
+        }
+
+        if (clock.Now() < _until)
+        {
+            return new Delivery(_until, (Miss.Away, addresses));
+        }
+
+        var (refused, sent, handed) = (new List<string>(), 0, false);
+        using var server = new SmtpClient();
+        try
+        {
+            await Open(server);
+            foreach (var address in addresses)
+            {
+                try
+                {
+                    handed = true;
+                    await Within(end => server.SendAsync(Letter(address, subject, text), end));
+                }
+                catch (SmtpCommandException no) when (no is { ErrorCode: SmtpErrorCode.RecipientNotAccepted, StatusCode: >= (SmtpStatusCode)500 })
+                {
+                    refused.Add(address);
+                }
+
+                (handed, sent) = (false, sent + 1);
+            }
+
+            await Within(end => server.DisconnectAsync(quit: true, end));
+        }
+        catch (Exception fault) when (IsAway(fault))
+        {
+            LogAway(fault.GetType().Name, (fault as SmtpCommandException)?.StatusCode.ToString("D") ?? "");
+            _until = clock.Now() + Again;
+            // What a server has refused by its answer it has not taken.
+            var unsure = addresses.Skip(sent).Take(handed && fault is not CommandException ? 1 : 0).ToList();
+            return new Delivery(_until, (Miss.Refused, refused), (Miss.Unsure, unsure), (Miss.Away, addresses.Skip(sent + unsure.Count)));
+        }
+
+        return new Delivery(null, (Miss.Refused, refused));
+    }
+
+    public async Task<string?> Try()
+    {
+        using var server = new SmtpClient();
+        try
+        {
+            await Open(server);
+            await Within(end => server.DisconnectAsync(quit: true, end));
+            return null;
+        }
+        catch (Exception fault) when (IsAway(fault))
+        {
+            return $"{options.Value.Host}:{options.Value.Port} " + fault switch
+            {
+                AuthenticationException => "refuses the user or the password",
+                SslHandshakeException => "does not speak TLS at this port, or its certificate is not trusted (SSL_CERT_FILE names the company's own CA)",
+                NotSupportedException => "offers no TLS, or no signing in",
+                _ => "does not answer",
+            };
+        }
+    }
+
+    private async Task Open(SmtpClient server)
+    {
+        var app = options.Value;
+        await Within(end => server.ConnectAsync(
+            app.Host, app.Port, !app.Tls ? SecureSocketOptions.None : app.Port == ImplicitTls ? SecureSocketOptions.SslOnConnect : SecureSocketOptions.StartTls, end));
+        if (app.User.Length > 0)
+        {
+            await Within(end => server.AuthenticateAsync(app.User, app.Password, end));
+        }
+    }
+
+    private static bool IsAway(Exception fault) => fault is IOException or OperationCanceledException or System.Net.Sockets.SocketException or CommandException
+        or ProtocolException or AuthenticationException or SslHandshakeException or ServiceNotConnectedException or NotSupportedException;
+
+    private MimeMessage Letter(string address, string subject, string text) => new()
+    {
+        From = { MailboxAddress.Parse(options.Value.From) },
+        To = { MailboxAddress.Parse(address) },
+        // A line break would begin a header of its own.
+        Subject = string.Concat(subject.Where(static sign => !char.IsControl(sign))),
+        // Programs that read mail show one of two with the same id.
+        MessageId = $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{address} {subject} {text}")))[..32]}@{hub.Value.Url.Host}",
+        Body = new TextPart("plain") { Text = text },
+    };
+
+    private static async Task Within(Func<CancellationToken, Task> call)
+    {
+        using var end = new CancellationTokenSource(CallMost);
+        await call(end.Token);
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The mail server takes no mail: {Fault} {Code}")]
+    private partial void LogAway(string fault, string code);
+}

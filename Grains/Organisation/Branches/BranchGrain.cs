@@ -1,0 +1,135 @@
+namespace Grains.Organisation;
+
+/// <summary>
+/// Counts who is online and tells the watchers, at most once a second; loses nothing by dying, for every node reports
+/// again. Of a branch that members founded it also puts the commands in order.
+/// </summary>
+internal sealed class BranchGrain(VirtualService virtuals, TimeProvider clock) : Grain, IBranchGrain
+{
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(1);
+
+    private readonly Dictionary<string, (HashSet<string> Online, long RenewedAt)> _reports = [];
+    private readonly Dictionary<string, (IBranchObserver Observer, long RenewedAt)> _watchers = [];
+    private readonly HashSet<Notice> _notices = [];
+    private IGrainTimer? _timer;
+    private int _told = -1;
+    private int? _count;
+
+    public Task Report(string node, string[] online)
+    {
+        _reports.Remove(node);
+        _count = null;
+        return Amend(node, online, [], online.Length);
+    }
+
+    public Task<bool> Amend(string node, string[] came, string[] gone, int online)
+    {
+        var members = _reports.Remove(node, out var report) ? report.Online : [];
+        members.UnionWith(came);
+        members.ExceptWith(gone);
+        if (members.Count > 0)
+        {
+            _reports[node] = (members, clock.GetTimestamp());
+        }
+
+        _count = came.Length + gone.Length == 0 ? _count : null;
+        return Task.FromResult(members.Count == online);
+    }
+
+    public Task<BranchLive> Watch(string node, IBranchObserver observer)
+    {
+        var first = _watchers.Count == 0;
+        _watchers[node] = (observer, clock.GetTimestamp());
+        _timer ??= this.RegisterGrainTimer(
+            static (grain, _) => grain.Tell(),
+            this,
+            new GrainTimerCreationOptions(TellEvery, TellEvery) { KeepAlive = true });
+        // Whoever looks at the page is told of its figures too.
+        GrainFactory.GetGrain<ICountsGrain>(ICountsGrain.Key).Watch(this.GetPrimaryKeyString()).Ignore();
+        var live = Live();
+        // Of several, the others are still to hear what has changed; and who renews does not listen to the answer.
+        _told = first ? live.Online : _told;
+        return Task.FromResult(live);
+    }
+
+    public Task Unwatch(string node)
+    {
+        _watchers.Remove(node);
+        return Task.CompletedTask;
+    }
+
+    public Task Notice(Notice notice)
+    {
+        // Who opens the page later reads it anew.
+        if (_watchers.Count > 0)
+        {
+            _notices.Add(notice);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task<string[]> Online() => Task.FromResult(Members().Order(StringComparer.Ordinal).ToArray());
+
+    public Task<int> Count() => Task.FromResult(Counted());
+
+    public Task<CommandOutcome> Submit(Actor by, VirtualCommand command) => virtuals.Submit(this.GetPrimaryKeyString(), by, command);
+
+    public Task<bool> HasVoted(string member) => virtuals.HasVoted(this.GetPrimaryKeyString(), member);
+
+    public Task Seen(Actor by) => virtuals.Seen(this.GetPrimaryKeyString(), by);
+
+    public Task Tick() => virtuals.Tick(this.GetPrimaryKeyString());
+
+    private Task Tell()
+    {
+        Expire(_reports, r => r.RenewedAt);
+        Expire(_watchers, w => w.RenewedAt);
+        if (_watchers.Count == 0)
+        {
+            _notices.Clear();
+            _timer?.Dispose();
+            _timer = null;
+            return Task.CompletedTask;
+        }
+
+        var live = Live();
+        if (live.Online != _told)
+        {
+            _told = live.Online;
+            foreach (var (observer, _) in _watchers.Values)
+            {
+                observer.Changed(live).Ignore();
+            }
+        }
+
+        if (_notices.Count > 0)
+        {
+            Notice[] notices = [.. _notices];
+            _notices.Clear();
+            foreach (var (observer, _) in _watchers.Values)
+            {
+                observer.Noticed(live.Node, notices).Ignore();
+            }
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private BranchLive Live() => new(this.GetPrimaryKeyString(), Counted(), clock.Now());
+
+    private int Counted() => _count ??= Members().Count();
+
+    // A member with devices on two nodes counts once.
+    private IEnumerable<string> Members() => _reports.Values.SelectMany(r => r.Online).Distinct();
+
+    private void Expire<T>(Dictionary<string, T> leases, Func<T, long> renewedAt)
+    {
+        foreach (var node in leases.Where(l => clock.GetElapsedTime(renewedAt(l.Value)) > Lease).Select(l => l.Key).ToList())
+        {
+            leases.Remove(node);
+            _count = null;
+        }
+    }
+}

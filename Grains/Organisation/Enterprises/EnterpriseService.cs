@@ -1,0 +1,366 @@
+using Grains.Gatherings;
+using Grains.Supervision;
+using Microsoft.Extensions.Options;
+using Storage;
+
+namespace Grains.Organisation;
+
+/// <summary>A new enterprise. The client chooses its id (<c>e-…</c>).</summary>
+/// <param name="Node">The regional node that covers it until it has something better.</param>
+public sealed record RegisterEnterprise(
+    string? RequestId, string? Id, string? Name, string? Region, string? Industry, int? Staff, string? Node, UnitKind? Kind = null, bool? Large = null);
+
+/// <summary>Another name, place, industry or size. What was is kept in the history. A kind or a mark that is left out stays.</summary>
+public sealed record AmendEnterprise(
+    string? RequestId, string? Name, string? Region, string? Industry, int? Staff, UnitKind? Kind = null, bool? Large = null);
+
+/// <summary>Another node covers it: a joint branch, or a regional one. Its own is founded with <see cref="FoundNode"/>.</summary>
+public sealed record CoverEnterprise(string? RequestId, string? Node);
+
+/// <summary>Somebody of the enterprise is declared as a member of the Party or on the way to it.</summary>
+/// <param name="Number">Registration number, if the person has one: the declaration is then linked to the member.</param>
+public sealed record DeclareMember(string? RequestId, string? Name, Category? Category, [Optional] string? Number);
+
+/// <param name="Id">The declaration.</param>
+/// <param name="OtherCause">It has nothing to do with a change of contract that waits for an answer.</param>
+public sealed record WithdrawMember(string? RequestId, string? Id, [Optional] bool OtherCause);
+
+/// <summary>The head of an enterprise without an organisation of its own gets a seat on the node that covers it: enters and speaks, never counts.</summary>
+public sealed record GrantSeat(string? RequestId, string? Name, string? Number);
+
+public sealed record EndSeat(string? RequestId);
+
+/// <summary>The enterprise is closed or merged into another one. Nobody loses a membership by that.</summary>
+/// <param name="Into">The enterprise that takes over its declared members; without it, it is closed.</param>
+/// <param name="To">Where the members of its own organisation go, which then ends; without it the organisation stays as it is.</param>
+public sealed record EndEnterprise(string? RequestId, [Optional] string? Into, [Optional] string? To);
+
+/// <summary>Changes of the registry of enterprises, by officers of the node that covers an enterprise, or above.</summary>
+public sealed class EnterpriseService(
+    TreeService tree, TreeQueries nodes, EnterpriseRegistry registry, HubDatabase database, IOrganisationStore organisation, IOptions<UnitPolicy> policy)
+    : IFeature
+{
+    private const int IdLength = 24;
+    internal const int FieldMost = 30;
+    internal const int StaffMost = 10_000_000;
+    internal const int DeclaredMost = 500;
+
+    public Task<OrganisationAnswer> Register(Actor by, RegisterEnterprise asked)
+    {
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
+        return tree.Run(by, asked.RequestId, EnterpriseActions.Register, $"register {asked.Id} {asked.Node} {fields}", async change =>
+        {
+            if (!Room.IsClientId(asked.Id))
+            {
+                return Rulebook.Invalid;
+            }
+
+            if (await nodes.Seen(by, asked.Node) is not { } node)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var id = asked.Id!;
+            var refusal = TreeRules.AskBelow(by, node.Path)
+                ?? (id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal) ? Rulebook.EnterpriseId : fields.Ask())
+                ?? (!Covers(node.Kind) ? Rulebook.EnterpriseCover : await registry.One(id) is not null ? Rulebook.Conflict : null);
+            return refusal is not null ? refusal : TreeService.Touch(node.Id)
+                .Must($"""
+                    insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at, kind, large)
+                    values ({id}, {fields.Name}, {fields.Region}, {fields.Industry}, {fields.Staff}, 'Active', {node.Id}, {CoverOf(node.Kind)}, {change.At},
+                        {fields.Kind ?? UnitKind.Company}, {fields.Large ?? false})
+                    """)
+                .Must(Note(id, "registered", change))
+                .Answer(OrganisationAnswer.Text(id));
+        });
+    }
+
+    public Task<OrganisationAnswer> Amend(Actor by, string id, AmendEnterprise asked)
+    {
+        var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
+        return Change(by, id, asked.RequestId, EnterpriseActions.Amend, $"amend {id} {fields}", async (enterprise, change) =>
+            fields.Ask() is { } refusal ? refusal : TreeService.Touch(enterprise.Node)
+                .Must(Note(id, "amended", change))
+                .Must($"""
+                    update enterprise set name = {fields.Name}, region = {fields.Region}, industry = {fields.Industry}, staff = {fields.Staff},
+                        kind = {fields.Kind ?? enterprise.Kind}, large = {fields.Large ?? enterprise.Large}
+                    where id = {id}
+                    """)
+                .Answer(OrganisationAnswer.Text(id)));
+    }
+
+    public Task<OrganisationAnswer> Cover(Actor by, string id, CoverEnterprise asked) =>
+        Change(by, id, asked.RequestId, EnterpriseActions.Cover, $"cover {id} {asked.Node}", async (enterprise, change) =>
+        {
+            if (await nodes.One(asked.Node) is not { } node)
+            {
+                return Rulebook.NotFound;
+            }
+
+            var refusal = TreeRules.AskBelow(by, node.Path)
+                ?? (node.Id == enterprise.Node ? Rulebook.TreeSame : !Covers(node.Kind) ? Rulebook.EnterpriseCover : null);
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var most = policy.Value.JointUnitsMost;
+            var crowded = node.Kind == NodeKind.JointBranch && most > 0 && await registry.Units(node.Id) >= most;
+            return Cover(TreeService.Touch(enterprise.Node, node.Id), id, node.Id, CoverOf(node.Kind), change)
+                .Answer(OrganisationAnswer.Text(id, warning: crowded ? TreeWarning.JointUnits : null));
+        });
+
+    public Task<OrganisationAnswer> Declare(Actor by, string id, DeclareMember asked)
+    {
+        var name = PlainText.Clean(asked.Name);
+        return Change(by, id, asked.RequestId, EnterpriseActions.Declare, $"declare {id} {asked.Category} {name}", async (enterprise, change) =>
+        {
+            if (PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || asked.Category is not { } category || !Enum.IsDefined(category)
+                || category is Category.SeatHolder or Category.Guest or Category.Instructor)
+            {
+                return Rulebook.Invalid;
+            }
+
+            var (member, refusal) = await Person(asked.Number, name);
+            if (refusal is not null)
+            {
+                return refusal;
+            }
+
+            var declared = await registry.Declared(id);
+            if (declared.Any(d => member is null ? d.Member is null && d.Name == name : d.Member == member))
+            {
+                return Rulebook.EnterpriseDeclared;
+            }
+
+            var declaration = Ids.New("d-");
+            return declared.Count >= DeclaredMost ? Rulebook.EnterpriseDeclaredMost : TreeService.Touch(enterprise.Node)
+                .Must($"""
+                    insert into enterprise_member (id, enterprise, name, category, member, at)
+                    values ({declaration}, {id}, {name}, {category}, nullif({member ?? ""}, ''), {change.At})
+                    """)
+                .Answer(OrganisationAnswer.Text(declaration));
+        });
+    }
+
+    public Task<OrganisationAnswer> Withdraw(Actor by, string id, WithdrawMember asked) =>
+        Change(by, id, asked.RequestId, EnterpriseActions.Withdraw, $"withdraw {id} {asked.Id}", async (enterprise, change) =>
+            (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared ? Rulebook.NotFound : TreeService.Touch(enterprise.Node)
+                .Must($"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null")
+                .Answer(OrganisationAnswer.Text(asked.Id!))
+                .Then(await ContractHold.Ask(database, declared.Member, asked.OtherCause)));
+
+    public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat asked)
+    {
+        var name = PlainText.Clean(asked.Name);
+        return Change(by, id, asked.RequestId, SeatActions.Grant, $"seat {id} {name}", async (enterprise, change) =>
+        {
+            if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
+            {
+                return enterprise.Cover == UnitCover.Own ? Rulebook.EnterpriseHasBranch : Rulebook.SeatTaken;
+            }
+
+            var (member, refusal) = await Person(asked.Number, name);
+            if (refusal is not null || member is null)
+            {
+                return refusal ?? Rulebook.EnterpriseMember;
+            }
+
+            var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
+            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category) ? Rulebook.SeatMember : TreeService.Touch(node, member)
+                .Must(Note(id, "seated", change))
+                .Must($"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null")
+                .May($"""
+                    insert into membership (member, node, since, kind) select {member}, {node}, {change.At}, 'Seat'
+                    where not exists (select 1 from membership where member = {member} and node = {node} and kind = 'Seat' and until is null)
+                    """)
+                .Answer(OrganisationAnswer.Text(id));
+        });
+    }
+
+    public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat asked) =>
+        Change(by, id, asked.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
+            enterprise.HolderId is null ? Rulebook.SeatNone
+            : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change).Answer(OrganisationAnswer.Text(id)));
+
+    public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise asked) =>
+        Change(by, id, asked.RequestId, EnterpriseActions.End, $"end {id} {asked.Into} {asked.To}", async (enterprise, change) =>
+        {
+            var merged = !string.IsNullOrEmpty(asked.Into);
+            if (merged)
+            {
+                if (asked.Into == id || await registry.One(asked.Into) is not { } into || TreeRules.AskBelow(by, into.NodePath) is not null)
+                {
+                    return Rulebook.NotFound;
+                }
+
+                if (into.State != EnterpriseState.Active)
+                {
+                    return Rulebook.EnterpriseEnded;
+                }
+            }
+
+            // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
+            var fold = string.IsNullOrEmpty(asked.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
+                : enterprise.Cover != UnitCover.Own ? Rulebook.TreeTarget
+                : await tree.Fold(by, enterprise.Node, asked.To, "merged", change);
+            if (fold.Refusal is not null)
+            {
+                return fold;
+            }
+
+            var changes = Vacate(TreeService.Touch(enterprise.Node), enterprise, change)
+                .Must(Note(id, merged ? "merged" : "closed", change))
+                .Must($"""
+                    update enterprise set state = {(merged ? EnterpriseState.Merged : EnterpriseState.Closed)}, merged_into = nullif({asked.Into ?? ""}, '')
+                    where id = {id}
+                    """);
+            if (merged)
+            {
+                changes.May($"""
+                    update enterprise_member set enterprise = {asked.Into}
+                    where enterprise = {id} and ended_at is null and not exists (
+                        select 1 from enterprise_member d
+                        where d.enterprise = {asked.Into} and d.ended_at is null and d.member is not null and d.member = enterprise_member.member)
+                    """);
+            }
+
+            var moved = OrganisationAnswer.Parse(fold.Result);
+            return changes.Then(fold).Answer(OrganisationAnswer.Text(id, moved.Nodes, moved.Members));
+        });
+
+    /// <summary>
+    /// Founds the organisation of an enterprise in one commit: the node, the cover, those of its people whom the officer may
+    /// place, and the end of the seat.
+    /// </summary>
+    public Task<OrganisationAnswer> Found(Actor by, FoundNode asked) => tree.Found(by, asked, async (node, change) =>
+    {
+        if (await registry.One(asked.Enterprise) is not { } enterprise)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var cover = asked.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
+        var refusal = TreeRules.AskBelow(by, enterprise.NodePath)
+            ?? (enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
+            : asked.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee) ? Rulebook.TreeKind
+            : enterprise.Cover == UnitCover.Own ? Rulebook.EnterpriseHasBranch
+            : cover == UnitCover.Own && enterprise.Full < policy.Value.FullForBranch ? Rulebook.EnterpriseFull
+            : null);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var movers = await Movers(by, enterprise, cover);
+        var changes = Cover(TreeService.Touch([enterprise.Node, .. movers.Select(static m => m.Member)]), enterprise.Id, node, cover, change)
+            .Write(movers.Select(m => new StandingChange(
+                m.Member, m.Version, node, m.Category, m.Relation, change.At, "founded", enterprise.Id, change.Actor)));
+        return (cover == UnitCover.Own ? Vacate(changes, enterprise, change) : changes)
+            .Answer(OrganisationAnswer.Text(node, 1, movers.Count, enterprise.Party > movers.Count ? TreeWarning.TransferNeeded : null));
+    });
+
+    // Those on the roster of the node that covered the enterprise go along, and the seat's holder where the officer may place
+    // a member there. Everyone else has a branch that has to let them go first: a transfer (rules §7).
+    private async Task<List<Standing>> Movers(Actor by, Enterprise enterprise, UnitCover cover)
+    {
+        List<Standing> movers = [.. await database.Query<Standing>($"""
+            select m.id as member, m.version, m.node, m.category, m.relation from member m
+            where m.node = {enterprise.Node} and m.category in ('Full', 'Probationary', 'Disciplined')
+                and m.id in (select d.member from enterprise_member d where d.enterprise = {enterprise.Id} and d.ended_at is null)
+            order by m.id
+            """)];
+        if (cover == UnitCover.Own && enterprise.HolderId is { } holder && movers.All(m => m.Member != holder)
+            && await organisation.Standing(holder, default) is { } head && Rights.IsPartyMember(head.Category)
+            && await organisation.Actor(holder, default) is { } there && TreeRules.AskBelow(by, there.Path) is null)
+        {
+            movers.Add(head);
+        }
+
+        return movers;
+    }
+
+    private Task<OrganisationAnswer> Change(
+        Actor by, string id, string? request, string action, string subject, Func<Enterprise, TreeEvent, Task<Changes>> decide) =>
+        tree.Run(by, request, action, subject, async change =>
+            await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.NotFound
+            : TreeRules.AskBelow(by, enterprise.NodePath) is { } refusal ? refusal
+            : enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
+            : await decide(enterprise, change));
+
+    private static Changes Cover(Changes changes, string id, string node, UnitCover cover, TreeEvent change) => changes
+        .Must(Note(id, "covered", change))
+        .Must($"update enterprise set node = {node}, cover = {cover} where id = {id}");
+
+    private static Changes Vacate(Changes changes, Enterprise enterprise, TreeEvent change) => enterprise.HolderId is not { } holder ? changes : changes
+        .Must(Note(enterprise.Id, "unseated", change))
+        .Must($"update enterprise set holder = null, seat = null where id = {enterprise.Id} and holder = {holder}")
+        // The same person may hold the seat of another enterprise on the same node.
+        .May($"""
+            update membership set until = {change.At}
+            where member = {holder} and node = {enterprise.Seat} and kind = 'Seat' and until is null
+                and not exists (select 1 from enterprise where holder = {holder} and seat = {enterprise.Seat} and state = 'Active')
+            """);
+
+    /// <summary>Notes a change while the row still says what was.</summary>
+    private static Sql Note(string id, string cause, TreeEvent change) => $"""
+        insert into enterprise_change (enterprise, version, at, cause, actor, name, node)
+        select id, {change.Version}, {change.At}, {cause}, {change.Actor}, name, node from enterprise where id = {id} and state = 'Active'
+        """;
+
+    private async Task<(string? Member, Refusal? Refusal)> Person(string? typed, string name)
+    {
+        if (string.IsNullOrEmpty(typed))
+        {
+            return default;
+        }
+
+        return RegistrationNumber.Parse(typed, out var number) is { } refusal ? (null, refusal)
+            : await database.First<string>($"select id from member where number = {number} and name = {name}") is { } member ? (member, null)
+            : (null, Rulebook.EnterpriseMember);
+    }
+
+    internal static bool Covers(NodeKind kind) => TreeRules.InTree(kind) && kind is not (NodeKind.Group or NodeKind.Alliance);
+
+    internal static UnitCover CoverOf(NodeKind kind) => kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Regional;
+
+    /// <summary>What is typed about an enterprise.</summary>
+    private sealed record Fields(string Name, string Region, string Industry, int Staff)
+    {
+        public UnitKind? Kind { get; init; }
+
+        public bool? Large { get; init; }
+
+        public static Fields Of(string? name, string? region, string? industry, int? staff) =>
+            new(PlainText.Clean(name), PlainText.Clean(region), PlainText.Clean(industry), staff ?? 0);
+
+        public Refusal? Ask() =>
+            !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
+            : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? Rulebook.EnterpriseName
+            : PlainText.CodePoints(Region) > FieldMost || PlainText.CodePoints(Industry) > FieldMost || Staff is < 0 or > StaffMost ? Rulebook.EnterpriseFields
+            : null;
+
+        public override string ToString() => $"{Staff}{Kind}{Large} {Region} {Industry} {Name}";
+    }
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class EnterpriseActions
+{
+    public const string Amend = "enterprise.amend";
+    public const string Cover = "enterprise.cover";
+    public const string Declare = "enterprise.declare";
+    public const string End = "enterprise.end";
+    public const string Export = "enterprise.export";
+    public const string Look = "enterprise.look";
+    public const string Mass = "enterprise.mass";
+    public const string Register = "enterprise.register";
+    public const string Withdraw = "enterprise.withdraw";
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class SeatActions
+{
+    public const string End = "seat.end";
+    public const string Grant = "seat.grant";
+}

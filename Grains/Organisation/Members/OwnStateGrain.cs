@@ -1,0 +1,95 @@
+using Grains.Gatherings;
+using Grains.Study;
+
+namespace Grains.Organisation;
+
+/// <summary>
+/// Keeps its state by its runtime: nobody queries it, and it hangs together with no fact. Beside <see cref="MemberGrain"/>,
+/// which thousands wake at once without asking for any of this.
+/// </summary>
+[CollectionAgeLimit(Minutes = 5)]
+internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<OwnState> held, TimeProvider clock) : Grain, IOwnStateGrain
+{
+    public Task<OwnState> Read() => Task.FromResult(held.State with { Drafts = [.. Fresh(held.State.Drafts)] });
+
+    public Task<Refusal?> Draft(string place, string text)
+    {
+        var refusal = !(IsPlace(place, "g-", "q-", "s-", Topic.Prefix) || Chat.Is(place)) ? Rulebook.Invalid
+            : PlainText.CodePoints(text) > OwnLimits.DraftCodePoints ? Rulebook.PostTooLong
+            : null;
+        if (refusal is not null || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? ""))
+        {
+            return Task.FromResult(refusal);
+        }
+
+        var others = Fresh(held.State.Drafts).Where(draft => draft.Place != place);
+        var drafts = text.Length == 0 ? others : others.Append(new OwnDraft(place, text, clock.Now())).TakeLast(OwnLimits.DraftsMost);
+        return Keep(held.State with { Drafts = [.. drafts] }, "drafts");
+    }
+
+    public Task<Refusal?> Mute(string place, bool muted)
+    {
+        if (!(IsPlace(place, "g-", "v-", "l-") || Chat.Is(place)))
+        {
+            return Task.FromResult<Refusal?>(Rulebook.Invalid);
+        }
+
+        var others = held.State.Muted.Where(id => id != place);
+        return held.State.Muted.Contains(place) == muted
+            ? Task.FromResult<Refusal?>(null)
+            : Keep(held.State with { Muted = muted ? [.. others.Append(place).TakeLast(OwnLimits.MutedMost)] : [.. others] }, "muted");
+    }
+
+    public Task<Refusal?> Mark(string chat, long seq)
+    {
+        if (!Chat.Is(chat))
+        {
+            return Task.FromResult<Refusal?>(Rulebook.Invalid);
+        }
+
+        var others = held.State.Read.Where(mark => mark.Place != chat);
+        return held.State.Read.Any(mark => mark.Place == chat && mark.Seq >= seq)
+            ? Task.FromResult<Refusal?>(null)
+            : Keep(held.State with { Read = [.. others.Append(new OwnMark(chat, seq)).TakeLast(OwnLimits.MarksMost)] }, "read");
+    }
+
+    public Task<Refusal?> See(long points) =>
+        points <= held.State.Points ? Task.FromResult<Refusal?>(null) : Keep(held.State with { Points = points }, "seen");
+
+    private async Task<Refusal?> Keep(OwnState next, string key)
+    {
+        try
+        {
+            held.State = next;
+            await held.WriteStateAsync();
+        }
+        catch (Exception fault) when (fault is not OperationCanceledException)
+        {
+            // What the database holds now is read by the next call.
+            DeactivateOnIdle();
+            return Rulebook.Unavailable;
+        }
+
+        GrainFactory.Tell(this.GetPrimaryKeyString(), new Notice(NoticeKinds.Own, key));
+        return null;
+    }
+
+    private IEnumerable<OwnDraft> Fresh(OwnDraft[] drafts)
+    {
+        var oldest = clock.Now() - OwnLimits.DraftAge;
+        return drafts.Where(draft => draft.At > oldest);
+    }
+
+    private static bool IsPlace(string id, params ReadOnlySpan<string> kinds)
+    {
+        foreach (var kind in kinds)
+        {
+            if (id.StartsWith(kind, StringComparison.Ordinal))
+            {
+                return id.Length <= OwnLimits.IdLength;
+            }
+        }
+
+        return false;
+    }
+}

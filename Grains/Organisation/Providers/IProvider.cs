@@ -1,0 +1,38 @@
+namespace Grains.Organisation;
+
+/// <summary>Who can say who somebody is. The names are stored, and those of the messengers are also their names as channels.</summary>
+public enum Provider { Oidc, WeCom, DingTalk, Feishu }
+
+/// <summary>An employee, as a provider knows them. It has no name and no mail address, because neither ever makes a link.</summary>
+/// <param name="Subject">Their id at the provider.</param>
+/// <param name="Phone">Only one that the provider has verified.</param>
+public sealed record OutsidePerson(string Subject, string? StaffNumber = null, string? Phone = null);
+
+/// <summary>A company's sign-in: the browser goes there, and comes back with a code that stands for a person.</summary>
+public interface IProvider
+{
+    Provider Provider { get; }
+
+    bool IsOn { get; }
+
+    /// <summary>As people know it.</summary>
+    string Title { get; }
+
+    /// <summary>Seals what only this provider can have said.</summary>
+    string Secret { get; }
+
+    /// <summary>Where a sign-in begins. With <c>/back</c> it is where people return to.</summary>
+    string Entrance { get; }
+
+    /// <summary>Whether a browser is the web view of the provider's app, where nobody has to type anything.</summary>
+    bool IsOwnApp(string browser);
+
+    /// <summary>Where the browser goes; null while the provider is away.</summary>
+    /// <param name="state">Letters and digits.</param>
+    /// <param name="verifier">A secret that stays in the browser's cookie until it is back.</param>
+    /// <param name="inApp">False in any other browser, where a messenger shows a QR code.</param>
+    Task<Uri?> Ask(string state, string verifier, bool inApp);
+
+    /// <summary>The person behind a code; null for outsiders, and where it cannot be told.</summary>
+    Task<OutsidePerson?> Who(string code, string verifier);
+}

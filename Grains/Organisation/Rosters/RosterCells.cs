@@ -1,0 +1,251 @@
+using System.Buffers;
+using System.Text.RegularExpressions;
+
+namespace Grains.Organisation;
+
+/// <summary>One person as a line of a file has them. What the line leaves empty is null.</summary>
+/// <param name="Lineage">Their organisation, from the root down.</param>
+internal sealed record ListedPerson(SheetLine At, RosterNode[] Lineage, string Name, Category Category, Relation Relation)
+{
+    public RosterNode Node => Lineage[^1];
+
+    /// <summary>The file names the organisation, and it is not just the chosen one.</summary>
+    public bool IsPlaced { get; init; }
+
+    /// <summary>The category is not just the usual one.</summary>
+    public bool SaysCategory { get; init; }
+
+    public bool SaysRelation { get; init; }
+
+    public string? Phone { get; init; }
+
+    public TableDate? Joined { get; init; }
+
+    /// <summary>The cell says that nobody knows the day, so the registration number does not tell it either.</summary>
+    public bool IsJoinedUnknown { get; init; }
+
+    /// <summary>As it is written; not yet judged.</summary>
+    public string Number { get; init; } = "";
+
+    public string? StaffNumber { get; init; }
+
+    public string? Department { get; init; }
+
+    /// <summary>Null where the sheet has no such column.</summary>
+    public RosterPosts? Posts { get; init; }
+
+    /// <summary>The column of posts lists Party posts only.</summary>
+    public bool IsPartyColumn { get; init; }
+}
+
+/// <summary>Reads the cells of a person's line, and adds what is wrong with any of them to the problems.</summary>
+internal sealed partial class RosterCells(TableReading reading, DateOnly today)
+{
+    private const int NameMost = 50;
+    private const int DepartmentMost = 100;
+
+    private static readonly SearchValues<string> Gone =
+        SearchValues.Create(["转出", "已故", "去世", "死亡", "停止党籍", "出党", "退党", "除名"], StringComparison.Ordinal);
+
+    private readonly List<TableProblem> _problems = reading.Problems;
+
+    /// <summary>Null where the line has no organisation, name or standing to go on with.</summary>
+    public ListedPerson? Read(TableRecord row, RosterNode[]? lineage, bool isPlaced)
+    {
+        var name = Name(row);
+        var staffNumber = StaffNumber(row);
+        var cell = row.Plain(RosterColumn.Category);
+        var stated = RosterWords.ToCategory(cell);
+        var isWrong = stated is null && !RosterWords.SaysNoCategory(cell);
+        var relation = RosterWords.ToRelation(row.Plain(RosterColumn.Relation));
+        Add(isWrong ? TableProblem.Word(row.Line, RosterColumn.Category) : null);
+        Add(relation is null ? TableProblem.Word(row.Line, RosterColumn.Relation) : null);
+        var phone = Phone(row, name);
+        var isJoinedUnknown = row.Plain(RosterColumn.Joined) is RosterWords.Unknown or "未知" or "不明" or "待查" or "待核实";
+        var joined = isJoinedUnknown ? null : Joined(row);
+        // 中共党员 alone is also what offices write for somebody on probation.
+        var told = stated is null || (stated == Category.Full && !cell.Contains("正式", StringComparison.Ordinal)) ? Told(row, joined) : null;
+        var category = told ?? stated ?? Category.Full;
+        Add(joined is not null && !RosterWords.HasJoined(category) ? RosterProblem.NotJoined(row.Line) : null);
+        var posts = Posts(row);
+        var department = Written(row, RosterColumn.Department, DepartmentMost);
+        if (lineage is null || name is null || isWrong || relation is null)
+        {
+            return null;
+        }
+
+        if (told is { } other && other != stated)
+        {
+            reading.Note(
+                "category-told", $"{{n}} 人按{RosterWords.Of(other)}导入，依据是备注、是否党员、转正日期或标题",
+                $"People who are taken for {RosterWords.Of(other)}, by a remark, 是否党员, the day of confirmation or a title: {{n}}",
+                other == Category.Full ? null : name);
+        }
+
+        if (Array.Find(row.Row.Cells, static it => it.AsSpan().ContainsAny(Gone)) is { } gone)
+        {
+            reading.Note(
+                "maybe-gone", "{n} 人可能已不在本组织，仍会导入；不需要的请跳过那一行",
+                "People who may no longer belong here are imported too, unless their line is left out: {n}",
+                $"{name}：{TableText.Shorten(TableText.AsWritten(gone), NameMost)}");
+        }
+
+        return new ListedPerson(new SheetLine(row.Sheet.Name, row.Line), lineage, name, category, relation.Value)
+        {
+            IsPlaced = isPlaced, SaysCategory = (told ?? stated) is not null, SaysRelation = row.Plain(RosterColumn.Relation).Length > 0,
+            Phone = phone, Joined = joined, IsJoinedUnknown = isJoinedUnknown, Number = row.Plain(RosterColumn.Number),
+            StaffNumber = staffNumber, Department = department, Posts = posts, IsPartyColumn = row.Sheet.IsExact(RosterColumn.Post),
+        };
+    }
+
+    private void Add(TableProblem? problem)
+    {
+        if (problem is not null)
+        {
+            _problems.Add(problem);
+        }
+    }
+
+    private string? Written(TableRecord row, TableField column, int most)
+    {
+        var cell = row.Text(column);
+        var problem = cell.Length > most && cell.EnumerateRunes().Count() > most ? RosterProblem.TooLong(row.Line, column, most)
+            : TableText.HasHidden(cell) ? RosterProblem.Hidden(row.Line, column) : null;
+        Add(problem);
+        return cell.Length > 0 && problem is null ? cell : null;
+    }
+
+    private string? Name(TableRecord row)
+    {
+        if (Written(row, RosterColumn.Name, NameMost) is not { } cell)
+        {
+            Add(row.Plain(RosterColumn.Name).Length == 0 ? TableProblem.Blank(row.Line, RosterColumn.Name) : null);
+            return null;
+        }
+
+        if (TwoNames().IsMatch(row.Plain(RosterColumn.Name)))
+        {
+            Add(RosterProblem.TwoNames(row.Line));
+            return null;
+        }
+
+        var name = RosterWords.ToName(cell[^1] is ')' or '）' ? OnProbation().Replace(cell, "") : cell);
+        Add(name is null ? RosterProblem.Name(row.Line) : null);
+        if (name is [.., ')' or '）'])
+        {
+            reading.Note(
+                "name-bracket", "{n} 人的姓名带有括号，照原样作为姓名导入；职务请写在“党内职务”一列",
+                "Names that keep a word in brackets as a part of them; a post belongs under 党内职务: {n}", name);
+        }
+
+        return name;
+    }
+
+    private string? StaffNumber(TableRecord row)
+    {
+        var cell = row.Plain(RosterColumn.StaffNumber);
+        var staffNumber = cell.Length == 0 ? null : RosterWords.ToStaffNumber(cell);
+        Add(staffNumber is not null || cell.Length == 0 ? null
+            : TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.StaffNumber) : RosterProblem.StaffNumber(row.Line));
+        return staffNumber;
+    }
+
+    private string? Phone(TableRecord row, string? name)
+    {
+        var cell = row.Plain(RosterColumn.Phone);
+        if (cell.Length == 0)
+        {
+            return null;
+        }
+
+        // The column may have the format of an amount.
+        if ((RosterWords.ToPhone(cell) ?? RosterWords.ToPhone(Decimals().Replace(cell, ""))) is { } whole)
+        {
+            return whole;
+        }
+
+        if (cell.Length <= Table.CellMost && RosterWords.ToPhones(cell) is [var first, ..])
+        {
+            reading.Note(
+                "phone-first", "{n} 人的电话栏里不止一个号码或另有文字，只取一个，手机号优先",
+                "Phone cells that hold more than one number; the mobile is taken: {n}", $"{name} {first}");
+            return first;
+        }
+
+        Add(TableText.IsRounded(cell) ? TableProblem.Rounded(row.Line, RosterColumn.Phone) : RosterProblem.Phone(row.Line, cell));
+        return null;
+    }
+
+    private TableDate? Joined(TableRecord row)
+    {
+        if (row.Date(RosterColumn.Joined, _problems) is not { } joined)
+        {
+            return null;
+        }
+
+        var problem = !joined.IsInOneMonth ? RosterProblem.NoMonth(row.Line)
+            : joined.First > today ? RosterProblem.Future(row.Line)
+            : joined.First < RosterWords.Earliest ? RosterProblem.Early(row.Line)
+            : null;
+        Add(problem);
+        return problem is null ? joined : null;
+    }
+
+    /// <summary>The category by what else the line says, or the lines above it.</summary>
+    private Category? Told(TableRecord row, TableDate? joined)
+    {
+        if (TableText.IsYes(row.Plain(RosterColumn.Probation))
+            || row.Row.Cells.Any(static it => it.Length <= Table.CellMost && Probationary().IsMatch(TableText.Squeeze(it))))
+        {
+            return Category.Probationary;
+        }
+
+        if (RosterWords.ToCategory(row.Plain(RosterColumn.Remark)) is { } remarked and not Category.Guest)
+        {
+            return remarked;
+        }
+
+        if (row.Plain(RosterColumn.InParty) is "否" or "不是" or "非党员" or "×" or "N")
+        {
+            return Category.Guest;
+        }
+
+        if (TableDate.Read(row.Plain(RosterColumn.Confirmed)) is { } confirmed)
+        {
+            return confirmed.First > today ? Category.Probationary : Category.Full;
+        }
+
+        // Probation lasts a year. An empty cell beside an older date is a gap in the file.
+        return row.Sheet.Has(RosterColumn.Confirmed) && joined?.Last > today.AddYears(-1) ? Category.Probationary
+            : Captions.CategoryOf(row.Sheet);
+    }
+
+    private RosterPosts? Posts(TableRecord row)
+    {
+        if (!row.Sheet.Has(RosterColumn.Post))
+        {
+            return null;
+        }
+
+        var (cell, isParty) = (row.Plain(RosterColumn.Post), row.Sheet.IsExact(RosterColumn.Post));
+        var posts = cell.Length is 0 or > Table.CellMost ? new RosterPosts([], [], []) : RosterPost.Read(cell, isParty);
+        Add(cell.Length > Table.CellMost ? RosterProblem.TooLong(row.Line, RosterColumn.Post, Table.CellMost)
+            : isParty && posts.Unknown.Count > 0 ? RosterProblem.PostWord(row.Line, posts.Unknown[0]) : null);
+        return posts;
+    }
+
+    /// <summary>Not 欧阳 知秋, and not a name that is aligned character by character.</summary>
+    [GeneratedRegex(@"^(?!(欧阳|司马|上官|诸葛|司徒|东方|皇甫|尉迟|公孙|慕容|长孙|宇文|令狐|夏侯|端木|闻人|南宫|轩辕|独孤|申屠) \S+$)"
+        + @"\p{IsCJKUnifiedIdeographs}{2,3}( +\p{IsCJKUnifiedIdeographs}{2,3})+$")]
+    private static partial Regex TwoNames();
+
+    [GeneratedRegex(@"(?<=.)\s*[(（]预备(党员)?[)）]$")]
+    private static partial Regex OnProbation();
+
+    /// <summary>Not 预备役, and not 2019年预备党员转正.</summary>
+    [GeneratedRegex(@"(^|[(,;、]|现为|系)(中共)?预备(党员|期[内中]?)?($|[),;、。(]|至|到)(?!.*[已期]转正)|^(尚?未|待)转正$")]
+    private static partial Regex Probationary();
+
+    [GeneratedRegex(@",(?=[0-9]{3})|\.0+$")]
+    private static partial Regex Decimals();
+}

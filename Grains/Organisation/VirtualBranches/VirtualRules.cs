@@ -1,0 +1,211 @@
+namespace Grains.Organisation;
+
+/// <summary>
+/// Decides commands on one virtual branch or life group: who may, and what comes of it. Pure: the same row, place, texts,
+/// options and moment give the same answer.
+/// </summary>
+internal sealed partial class VirtualRules(
+    VirtualBranchRow row, VirtualPlace place, IReadOnlyList<SignedText> texts, VirtualBranchOptions options, DateTimeOffset now)
+{
+    public Changes Decide(Actor by, VirtualCommand command) => command switch
+    {
+        JoinVirtual join => Join(by, join),
+        TakeBackRequest => !place.Requested ? Rulebook.VirtualRequest
+            : Done(by, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, by.Member),
+        AnswerRequest answer => Answer(by, answer),
+        LeaveVirtual => Leave(by),
+        SignTexts sign => Sign(by, sign),
+        ChangeVirtual change => Change(by, change),
+        OfferPost offer => Offer(by, offer.Member),
+        AcceptPost accept => Accept(by, accept.Pledge),
+        StandForPost stand => Stand(by, stand.Pledge),
+        MoveCounty move => Move(by, move),
+        SuperviseVirtual supervise => Supervise(by, supervise),
+        _ => Rulebook.Invalid,
+    };
+
+    private Changes Join(Actor by, JoinVirtual join)
+    {
+        if (place.Member || (place.Requested && !row.OpenJoining))
+        {
+            return new Changes().Answer(place.Member ? "joined" : "requested");
+        }
+
+        var refusal = AskBelonging(row.Kind, by, options)
+            ?? (row.State == VirtualState.Suspended ? Rulebook.VirtualSuspended
+            : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? Rulebook.VirtualTexts
+            : place.Memberships >= options.Most ? Rulebook.VirtualTooMany
+            : null);
+        return refusal is not null ? refusal
+            : (row.OpenJoining
+                ? Enter(Done(by, "joined", VirtualActions.Join), by.Member, seen: by.Member == row.Secretary)
+                : Done(by, "requested", VirtualActions.Ask).Save(row, row).Request(row.Node, by.Member, now))
+            .Sign(row, by.Member, SignedText.Rules, join.Rules, now);
+    }
+
+    // Here the place is that of the one who asked.
+    private Changes Answer(Actor by, AnswerRequest answer)
+    {
+        var member = answer.Member ?? "";
+        return !Leads(by) ? Rulebook.VirtualLeaderOnly
+            : !place.Requested ? Rulebook.VirtualRequest
+            : !answer.Agree ? Done(by, "refused", VirtualActions.Refuse, member, member).Save(row, Seen(row)).DropRequest(row.Node, member)
+            : row.State == VirtualState.Suspended ? Rulebook.VirtualSuspended
+            : place.Memberships >= options.Most ? Rulebook.VirtualTooMany
+            : Enter(Done(by, "agreed", VirtualActions.Agree, member, member), member, seen: true);
+    }
+
+    private Changes Leave(Actor by)
+    {
+        var member = by.Member;
+        if (!place.Member)
+        {
+            return new Changes().Answer("left");
+        }
+
+        var after = row with { Members = row.Members - 1, Heir = row.Heir == member ? null : row.Heir };
+        if (after.Members == 0)
+        {
+            return Done(by, "closed", VirtualActions.Close).Leave(row.Node, member, now).End(row, after with { State = VirtualState.Closed }, now);
+        }
+
+        var left = Done(by, "left", VirtualActions.Leave).Leave(row.Node, member, now);
+        if (row.Secretary == member)
+        {
+            var vacant = after with { Secretary = null, Heir = null };
+            return row.Election is null ? OpenElection(left, vacant, "vacant") : left.Save(row, vacant);
+        }
+
+        // At its next turn, the clock looks whether everyone who is left has voted.
+        return left.Save(row, after with { DueAt = row.Election is not null ? now : row.DueAt });
+    }
+
+    private Changes Sign(Actor by, SignTexts sign) =>
+        !place.Member ? Rulebook.VirtualNotMember
+        : (sign.Rules == 0 && sign.Pledge == 0) || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
+            || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge)) ? Rulebook.VirtualTexts
+        : Done(by, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
+            .Sign(row, by.Member, SignedText.Rules, sign.Rules, now).Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
+
+    private Changes Change(Actor by, ChangeVirtual change)
+    {
+        var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
+        return !Leads(by) ? Rulebook.VirtualLeaderOnly
+            : AskWords(name, topic, about) is { } refusal ? refusal
+            : Done(by, "changed", VirtualActions.Change).Save(row, Seen(row) with
+            {
+                Name = name, Topic = topic, About = about, OpenJoining = change.OpenJoining, MemberSummons = change.MemberSummons,
+            });
+    }
+
+    private Changes Move(Actor by, MoveCounty move)
+    {
+        var reason = PlainText.Clean(move.Reason);
+        return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? Rulebook.VirtualLeaderOnly
+            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by)) ? Rulebook.VirtualReason
+            : move.County == row.County ? new Changes().Answer("moved")
+            : Done(by, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
+                .Save(row, row with { County = move.County })
+                .Must($"""
+                    insert into county_move (node, version, at, from_county, to_county, moved_by, reason)
+                    values ({row.Node}, {row.Version + 1}, {now}, {row.County}, {move.County}, {by.Member}, {reason})
+                    """);
+    }
+
+    private Changes Supervise(Actor by, SuperviseVirtual supervise)
+    {
+        var reason = PlainText.Clean(supervise.Reason);
+        if (!row.IsUnder(by) || PlainText.CodePoints(reason) is 0 or > VirtualBranchLimits.ReasonCodePoints)
+        {
+            return row.IsUnder(by) ? Rulebook.VirtualReason : Rulebook.VirtualLeaderOnly;
+        }
+
+        var after = row with { State = supervise.To, Reason = supervise.To == VirtualState.Active ? null : reason };
+        return (supervise.To, row.State == supervise.To) switch
+        {
+            (VirtualState.Active, true) => new Changes().Answer("resumed"),
+            (VirtualState.Suspended, true) => new Changes().Answer("suspended"),
+            (VirtualState.Active, _) => Done(by, "resumed", VirtualActions.Resumed).Save(row, after),
+            (VirtualState.Suspended, _) => Done(by, "suspended", VirtualActions.Suspended).Save(row, after),
+            (VirtualState.Dissolved, _) => Done(by, "dissolved", VirtualActions.Dissolved).End(row, after with { Members = 0 }, now),
+            _ => Rulebook.Invalid,
+        };
+    }
+
+    public static Refusal? AskBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
+        kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder) ? null
+        : !Rights.IsPartyMember(actor.Category) ? Rulebook.RightNotMember
+        : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered ? Rulebook.VirtualMobile
+        : null;
+
+    /// <summary>A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by any member.</summary>
+    public static Refusal? AskLeader(NodeKind kind, Actor actor) =>
+        kind == NodeKind.Virtual && actor.Category != Category.Full ? Rulebook.VirtualLeader : null;
+
+    public static (string Name, string Topic, string About) Cleaned(string? name, string? topic, string? about) =>
+        (PlainText.Clean(name), PlainText.Clean(topic), PlainText.Clean(about, lines: true));
+
+    public static Refusal? AskWords(string name, string topic, string about) =>
+        PlainText.CodePoints(name) is 0 or > VirtualBranchLimits.NameCodePoints ? Rulebook.VirtualName
+        : PlainText.CodePoints(topic) is 0 or > VirtualBranchLimits.TopicCodePoints ? Rulebook.VirtualTopic
+        : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? Rulebook.VirtualAbout
+        : null;
+
+    private Changes Enter(Changes changes, string member, bool seen)
+    {
+        var after = row with { Members = row.Members + 1 };
+        return changes.Save(row, seen ? Seen(after) : after).Join(row.Node, row.Kind, member, now, options.Most);
+    }
+
+    /// <summary>What was done, on record, and told to who did it, to the secretary, and to <paramref name="others"/>.</summary>
+    private Changes Done(Actor? by, string result, string action, string detail = "", params IEnumerable<string?> others) =>
+        Told(new Changes().Answer(result).Audit(action, row.Node, detail), others.Append(by?.Member));
+
+    private Changes Told(Changes changes, IEnumerable<string?> members)
+    {
+        changes.TellPage(row.Node, VirtualService.NoticeKind, row.Node);
+        foreach (var member in members.Append(row.Secretary).OfType<string>().Distinct())
+        {
+            changes.Tell(member, VirtualService.NoticeKind, row.Node);
+        }
+
+        return changes;
+    }
+
+    private VirtualBranchRow Seen(VirtualBranchRow after) =>
+        after with { SeenAt = now, DueAt = after.Election?.ClosesAt ?? now + options.SilentAfter };
+
+    private bool Leads(Actor actor) => row.Secretary == actor.Member;
+
+    private bool Signs(string document, long version) => texts.Any(t => t.Document == document && t.Version == version);
+}
+
+/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
+public static class VirtualActions
+{
+    public const string Agree = "virtual.agree";
+    public const string Ask = "virtual.ask";
+    public const string Change = "virtual.change";
+    public const string Close = "virtual.close";
+    public const string Closed = "virtual.closed";
+    public const string Dissolved = "virtual.dissolved";
+    public const string Elected = "virtual.elected";
+    public const string Election = "virtual.election";
+    public const string Found = "virtual.found";
+    public const string HandOver = "virtual.hand-over";
+    public const string Join = "virtual.join";
+    public const string Leave = "virtual.leave";
+    public const string Members = "virtual.members";
+    public const string MoveCounty = "virtual.move-county";
+    public const string Offer = "virtual.offer";
+    public const string Publish = "virtual.publish";
+    public const string Refuse = "virtual.refuse";
+    public const string Requests = "virtual.requests";
+    public const string Resumed = "virtual.resumed";
+    public const string Sign = "virtual.sign";
+    public const string Stand = "virtual.stand";
+    public const string Suspended = "virtual.suspended";
+    public const string TakeBack = "virtual.take-back";
+    /// <summary>Only in old entries: a ballot is not audited.</summary>
+    public const string Vote = "virtual.vote";
+}

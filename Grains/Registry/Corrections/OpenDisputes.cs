@@ -1,0 +1,22 @@
+using Grains.Gatherings;
+using Storage;
+
+namespace Grains.Registry;
+
+/// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
+public sealed class OpenDisputes(HubDatabase database) : IFeature
+{
+    public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
+
+    /// <summary>The marks that stood first, of those members whose dispute was upheld.</summary>
+    public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (await database.Query<(string Member, MeetingMark Was)>($"""
+        select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering} and state = 'Applied' order by decided_at, filed_at
+        """)).DistinctBy(static it => it.Member).ToDictionary();
+
+    public Task<IReadOnlyList<string>> MeetingsOf(string member) =>
+        database.Query<string>($"select about from correction where member = {member} and field = {CorrectionField.Attendance} and state = 'Open'");
+
+    public Task<HashSet<string>> OfHours(int year) => Members($"field = {CorrectionField.Hours} and substr(about, 1, 5) = {year + "/"}");
+
+    private async Task<HashSet<string>> Members(Sql which) => [.. await database.Query<string>($"select member from correction where state = 'Open' and {which}")];
+}

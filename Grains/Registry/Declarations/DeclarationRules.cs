@@ -1,0 +1,66 @@
+using System.Globalization;
+using Grains.Organisation;
+
+namespace Grains.Registry;
+
+/// <summary>What a declaration must say, and what an officer may make of it: pure.</summary>
+public static class DeclarationRules
+{
+    private const int NameCodePoints = 40;
+    private const int PlaceCodePoints = 100;
+    private const int TextCodePoints = 200;
+    private const int PhoneMost = 20;
+    private static readonly DateOnly First = new(1921, 7, 1);
+
+    /// <summary>What was said with texts cleaned, or the rule that refuses.</summary>
+    /// <param name="by">A member who declares: their name, category and when they joined are on record. Null for a new person.</param>
+    public static (Refusal? Refusal, Declaration Said) Check(string id, Actor? by, Declare asked, DateOnly today)
+    {
+        DateOnly? joined = DateOnly.TryParseExact(asked.Joined, "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month) ? month : null;
+        var said = new Declaration(
+            id, by?.Member, PlainText.Clean(by?.Name ?? asked.Name), by?.Category ?? asked.Category, joined,
+            asked.Region is { Length: > 0 } region ? region : null, PlainText.Clean(asked.Place), PlainText.Clean(asked.Employer),
+            PhoneOf(asked.Phone), PlainText.Clean(asked.Note, lines: true));
+        var refusal = joined is null && asked.Joined is { Length: > 0 } ? Rulebook.Invalid
+            : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit) ? Rulebook.DeclareName
+            : PlainText.CodePoints(said.Place) is 0 or > PlaceCodePoints ? Rulebook.DeclarePlace
+            : PlainText.CodePoints(said.Employer) > TextCodePoints || PlainText.CodePoints(said.Note) > TextCodePoints ? Rulebook.DeclareText
+            : said.Phone is { } phone && !IsPlainPhone(phone) ? Rulebook.DeclarePhone
+            : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
+            : by is null && Rights.IsPartyMember(said.Category) && joined is null ? Rulebook.DeclareJoined
+            : joined < First || joined > today ? Rulebook.DeclareJoined
+            : by is not null ? AskMember(by.Category, by.Relation)
+            : null;
+        return (refusal, said);
+    }
+
+    /// <summary>As it was typed. A number that was pasted or typed in full width is put in plain digits.</summary>
+    private static string? PhoneOf(string? typed) =>
+        PlainText.Clean(typed) is not { Length: > 0 } phone ? null
+        : IsPlainPhone(phone) ? phone
+        : RosterWords.ToTypedPhone(phone) ?? phone;
+
+    private static bool IsPlainPhone(string phone) =>
+        phone.Length <= PhoneMost && phone.All(static c => char.IsAsciiDigit(c) || c is '+' or '-' or ' ');
+
+    /// <summary>Null: a member in this standing may declare; whose formal relation is on record asks for a transfer.</summary>
+    public static Refusal? AskMember(Category category, Relation relation) =>
+        Rights.IsPartyMember(category) && relation == Relation.Registered ? Rulebook.DeclareRegistered : null;
+
+    /// <summary>Null: the officer may settle the declaration.</summary>
+    public static Refusal? AskSettle(Actor by, Declaration? declaration) =>
+        declaration?.NodePath is not { } desk || Rights.AskPersonnel(by, desk) is not null ? Rulebook.NotFound
+        : declaration.State != DeclarationState.Waiting ? Rulebook.DeclareSettled
+        : null;
+
+    /// <summary>Null: the officer may take the person into this branch, in this standing.</summary>
+    public static Refusal? AskAccept(Actor by, AcceptDeclaration asked, Declaration declaration, NodeRow? branch) =>
+        branch is null || Rights.AskPersonnel(by, branch.Path) is not null
+            || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group) ? Rulebook.DeclareBranch
+        : !Enum.IsDefined(asked.Category) || !Enum.IsDefined(asked.Relation) ? Rulebook.Invalid
+        // A formal relation is moved by a transfer, with both branches asked; a word of the person's own moves none.
+        : declaration.Member is null && Rights.IsPartyMember(asked.Category) && asked.Relation == Relation.Registered ? Rulebook.DeclareRelation
+        : null;
+
+    public static bool IsRegion(string region) => region.Length == 6 && region[0] != '0' && region.All(char.IsAsciiDigit);
+}

@@ -1,0 +1,63 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
+using System.Text;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Services;
+
+/// <summary>The live part of an activity: a 闪聚 of a host, whose roster is the activity's.</summary>
+public sealed class ActivityRooms(
+    HubDatabase database, ActivityStore store, ActivityPlaces places, Summoning summoning, IOrganisationStore organisation, IGrainFactory grains, TimeProvider clock) : IFeature
+{
+    private static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
+
+    /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
+    public async Task<CommandOutcome> Open(Actor by, string id)
+    {
+        if (await store.Visible(by, id) is not { } row || await store.HostedBy(by, row) is not { } host || await organisation.Node(host, default) is not { } node)
+        {
+            return new CommandOutcome(Rulebook.NotFound, "");
+        }
+
+        var now = clock.Now();
+        var rooms = await database.Query<(string Id, GatheringState State)>($"select id, state from gathering where activity = {id}");
+        if (rooms.FirstOrDefault(static it => it.State == GatheringState.Open).Id is { } open)
+        {
+            return new CommandOutcome(null, open);
+        }
+
+        if ((await places.Options(id)).Where(it => IsOn(it, now)).MaxBy(static it => it.EndsAt) is not { } option)
+        {
+            return new CommandOutcome(Rulebook.ActivityRoom, "");
+        }
+
+        // Hosts who tap at once name the same gathering.
+        var room = "g-" + Base64Url.EncodeToString(SHA256.HashData(Encoding.UTF8.GetBytes($"{id} {rooms.Count(static it => it.State != GatheringState.Planned)}")).AsSpan(0, 16));
+        var charter = summoning.Charter(by, node, GatheringType.Flash) with
+        {
+            Id = room, Activity = id, Topic = row.Title, Place = row.Place, Guests = !row.MembersOnly,
+        };
+        var length = TimeSpan.FromTicks(Math.Clamp((option.EndsAt - now).Ticks, RoomLimits.DefaultLength.Ticks, RoomLimits.LongestLength.Ticks));
+        var answer = await grains.GetGrain<IGatheringGrain>(room).Summon(by, charter, length);
+        return new CommandOutcome(answer.Refusal == Rulebook.Conflict ? null : answer.Refusal, room);
+    }
+
+    internal static bool IsOn(OptionView option, DateTimeOffset now) => option.StartsAt - Early <= now && now < option.EndsAt;
+
+    /// <summary>Who has a place for a time that is on when the gathering opens, in the column <c>member</c>.</summary>
+    internal static Sql Placed(Sql activity, Sql opensAt) => $"""
+        select p.member from activity_place p join activity_option t on t.activity = p.activity and t.nth = p.choice
+        where p.activity = {activity} and p.placed = 1 and t.starts_at - {(long)Early.TotalMilliseconds} <= {opensAt} and t.ends_at > {opensAt}
+        """;
+
+    /// <summary>The lines of <see cref="Rosters"/>: who has a place, and the officers of all hosts.</summary>
+    internal static Sql Ties(GatheringCharter charter) => $"""
+        select m.id as member, m.name, h.name as unit, m.category, m.relation, case when {Rosters.PartyMember} then 1 else 0 end as expected, 0 as eligible, 0 as granted, 0 as tie
+        from member m join node h on h.id = m.node where m.id in ({Placed($"{charter.Activity}", $"{charter.OpensAt}")})
+        union all
+        select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 1
+        from member m join node h on h.id = m.node where m.id in ({Hosts.Officers(ActivityStore.Agreed(charter.Activity!))})
+        """;
+}

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+using Storage;
+
+namespace Grains.Services;
+
+/// <summary>What a plan has to be like.</summary>
+internal static partial class ActivityRules
+{
+    public const int TitleMost = 60;
+    public const int TextMost = 4_000;
+    public const int PlacesMost = 2_000;
+    private const int OptionsMost = 3;
+    private static readonly TimeSpan Ahead = TimeSpan.FromDays(366);
+    private static readonly TimeSpan Longest = TimeSpan.FromDays(7);
+
+    /// <summary>The cleaned line; null where it is too long, or empty although it is needed.</summary>
+    public static string? Line(string? typed, bool needed = true) => Within(PlainText.Clean(typed), TitleMost, needed);
+
+    /// <inheritdoc cref="Line" />
+    public static string? Text(string? typed, bool needed = true) => Within(PlainText.Clean(typed, lines: true), TextMost, needed);
+
+    /// <summary>The plan with its texts cleaned, or what is wrong with it.</summary>
+    public static (ActivityPlan Plan, Refusal? Refusal) Check(ActivityPlan? plan, DateTimeOffset now)
+    {
+        if (plan is not { Options: { Length: >= 1 and <= OptionsMost } options } || options.Any(static it => it is null))
+        {
+            return (plan!, Rulebook.ActivityOptions);
+        }
+
+        if ((Line(plan.Title), Text(plan.About, needed: false), Line(plan.Place)) is not ({ } title, { } about, { } place)
+            || options.Any(static it => Line(it.Title, needed: false) is null))
+        {
+            return (plan, Rulebook.ActivityText);
+        }
+
+        plan = plan with { Title = title, About = about, Place = place, Options = [.. options.Select(static it => it with { Title = PlainText.Clean(it.Title) })] };
+        return (plan, options.Any(static it => it.Places is < 1 or > PlacesMost) ? Rulebook.ActivityOptions
+            : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms() ? Rulebook.ActivityTime
+            : plan.Kind == ActivityKind.Aid && plan.Options.Select(static it => it.Title).Concat([title, about, place]).Any(NamesHousehold) ? Rulebook.ActivityHousehold
+            : null);
+    }
+
+    /// <summary>No program recognises a name, but it does recognise an identity number and the number of a flat.</summary>
+    private static bool NamesHousehold(string text) => Household().IsMatch(PlainText.HalfWidth(text));
+
+    private static bool IsTimed(ActivityOption it, DateTimeOffset now) =>
+        Moments.Is(it.StartsAt) && it.EndsAt > it.StartsAt && it.EndsAt - it.StartsAt <= Longest.TotalMilliseconds
+        && it.StartsAt > (now - Ahead).Ms() && it.StartsAt < (now + Ahead).Ms();
+
+    private static string? Within(string text, int most, bool needed) => PlainText.CodePoints(text) > most || (needed && text.Length == 0) ? null : text;
+
+    [GeneratedRegex(@"[0-9]{17}[0-9Xx]|单元\s*[0-9]{3,4}")]
+    private static partial Regex Household();
+}

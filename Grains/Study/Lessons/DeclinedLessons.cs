@@ -1,0 +1,20 @@
+using Grains.Cases;
+using Storage;
+
+namespace Grains.Study;
+
+/// <summary>A lesson that was not released can be appealed for. Undone, it waits for review again.</summary>
+public sealed class DeclinedLessons(HubDatabase database) : IFeature, IAppealable
+{
+    public DecisionKind Kind => DecisionKind.Lesson;
+
+    public Task<IReadOnlyList<Decision>> Against(string member) => database.Query<Decision>($"""
+        select {Kind} as kind, l.id, r.node, r.at, l.title as what, '' as reason, {Decision.LastActor(LessonActions.Decline, $"r.node", $"l.id")} as decider
+        from lesson l join lesson_review r on r.lesson = l.id join node n on n.id = r.node
+        where l.member = {member} and l.withdrawn_at is null and r.state = {LessonReviewState.Declined} and n.path like '/b-%'
+        """);
+
+    public Task<Changes> Undo(Decision decision, Actor member, Actor reviewer, DateTimeOffset now) => Task.FromResult(new Changes()
+        .Must($"update lesson_review set state = {LessonReviewState.Waiting}, at = {now} where lesson = {decision.Id} and node = {decision.Node} and state = {LessonReviewState.Declined}")
+        .Tell(member.Member, LessonRules.Notice, decision.Id).TellDesk(decision.Node));
+}

@@ -1,0 +1,52 @@
+using Grains.Notifications;
+using Storage;
+
+namespace Grains.Study;
+
+/// <param name="Minute">The minute of the day, from 0 to 1439. Absent: no reminder.</param>
+public sealed record SetReminder([Optional] int? Minute);
+
+/// <summary>Reminds a member to read, once a day at the time they chose. Nobody else can set it.</summary>
+public sealed class ReadingReminders(CommandRunner commands, HubDatabase database, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+{
+    internal const string Place = "reading";
+
+    public async Task<Refusal?> Set(string member, SetReminder asked)
+    {
+        var changes = new Changes()
+            .May($"delete from reading_reminder where member = {member}")
+            .May($"update inbox set next_at = null where member = {member} and place = {Place}");
+        return await commands.Run(
+            asked.Minute switch
+            {
+                null => changes,
+                < 0 or >= (int)TimeSpan.MinutesPerDay => Rulebook.Invalid,
+                { } minute => changes.Must($"insert into reading_reminder (member, minute, next_at) values ({member}, {minute}, {Next(minute, clock.Now())})"),
+            },
+            member);
+    }
+
+    public async Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
+    {
+        foreach (var minute in await database.Query<int>($"select distinct minute from reading_reminder where next_at <= {now}", cancellation))
+        {
+            // The line is dated at the chosen time, so after an outage it lapses instead of ringing late.
+            var next = Next(minute, now);
+            var at = next.AddDays(-1);
+            var line = $"{Place}/{at.ToUnixTimeMilliseconds()}";
+            await commands.Run(new Changes()
+                .May($"""
+                    insert into inbox (member, event, urgency, place, at, next_at)
+                    select member, {line}, {Urgency.Chosen}, {Place}, {at}, {at} from reading_reminder where minute = {minute} and next_at <= {now}
+                    on conflict do nothing
+                    """)
+                .May($"update reading_reminder set next_at = {next} where minute = {minute} and next_at <= {now}"));
+        }
+    }
+
+    private DateTimeOffset Next(int minute, DateTimeOffset after)
+    {
+        var today = calendar.At(calendar.DateOf(after), TimeOnly.MinValue.AddMinutes(minute));
+        return today > after ? today : today.AddDays(1);
+    }
+}

@@ -1,0 +1,91 @@
+using Dapper;
+using Grains.Gatherings;
+using Storage;
+using Storage.Journal;
+
+namespace Grains.Study;
+
+/// <summary>Whether a 心得 earns a point, or why not. The names are stored; never rename one.</summary>
+public enum Worth
+{
+    Point,
+    /// <summary>It has too few different characters.</summary>
+    Short,
+    /// <summary>Most of it stands in the article.</summary>
+    Copied,
+    /// <summary>It resembles another one: whose is told to nobody.</summary>
+    Alike,
+    /// <summary>There is too little speech.</summary>
+    Silent,
+    /// <summary>Its author earns no points.</summary>
+    Nothing,
+}
+
+/// <summary>Why nobody is shown a 心得. The names are stored; never rename one.</summary>
+public enum Gone { Hidden, TakenBack }
+
+/// <summary>What a 心得 has to be to earn its point.</summary>
+public static class ReflectionRules
+{
+    public const int LettersLeast = 20;
+    public const double CopiedMost = 0.7;
+    public const double AlikeMost = 0.7;
+    public const int SpeechLeast = 15;
+    /// <summary>How long a member's own earlier ones are compared.</summary>
+    public static readonly TimeSpan Remembered = TimeSpan.FromDays(90);
+
+    /// <param name="others">Earlier ones, in this thread and of the same author.</param>
+    public static Worth Judge(Actor by, ClipRef? clip, PairSet text, PairSet article, IEnumerable<PairSet> others) =>
+        Rights.Ask(by.Category, by.Relation, Right.EarnPoints) is not null ? Worth.Nothing
+        : clip is not null ? clip.Seconds >= SpeechLeast ? Worth.Point : Worth.Silent
+        : text.Letters < LettersLeast ? Worth.Short
+        : text.From(article) >= CopiedMost ? Worth.Copied
+        : others.Any(other => other.IsLike(text, AlikeMost)) ? Worth.Alike
+        : Worth.Point;
+}
+
+/// <summary>The author of a 心得 takes it back. What is said in a gathering stays said.</summary>
+[GenerateSerializer, Immutable, Alias("take-back")]
+public sealed record TakeBack(Actor By, [property: Id(0)] long Seq) : RoomCommand(By)
+{
+    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.Invalid);
+}
+
+/// <summary>A 心得 in a list.</summary>
+/// <param name="To">The one that it answers.</param>
+/// <param name="Root">The one at the top of its branch: itself where it answers none.</param>
+/// <param name="Text">Absent where it is gone.</param>
+/// <param name="Why">Why an officer hid it.</param>
+/// <param name="Answers">Of one at the top: how many there are below it.</param>
+public sealed record ReflectionView(
+    long Seq, long? To, long Root, string By, string Name, DateTimeOffset At, string? Text, ClipRef? Clip, Gone? Gone, string? Why, int? Answers);
+
+/// <summary>What only the author of a 心得 can see.</summary>
+/// <param name="Appealed">Whether they have asked for another look at its hiding.</param>
+/// <param name="Restored">What came of it; absent while nobody has decided.</param>
+[method: ExplicitConstructor]
+public sealed record OwnReflection(long Seq, Worth Worth, bool Appealed, bool? Restored);
+
+/// <summary>A part of the thread below an item, the newest first; answers stand below what they answer, the oldest first.</summary>
+/// <param name="Officer">The reader may hide and decides on flags.</param>
+/// <param name="More">There are earlier ones.</param>
+public sealed record ReflectionPage(bool Officer, ReflectionView[] Items, IReadOnlyList<OwnReflection> Own, bool More);
+
+/// <summary>What somebody has answered to a 心得 of the member's.</summary>
+public sealed record StudyReply(string Item, string Title, long Seq, string Name, string Text, DateTimeOffset At);
+
+/// <summary>A 心得 as it is looked for; its words are in the log.</summary>
+internal sealed record ReflectionFact(long Seq, string Member, long Nth, long? Parent, long Root, Worth Worth, DateTimeOffset At) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"""
+        insert into reflection (item, seq, member, nth, parent, root, worth, at) values ({gathering}, {Seq}, {Member}, {Nth}, {Parent}, {Root}, {Worth}, {At})
+        """);
+}
+
+/// <summary>A 心得 is shown to nobody any more, or again where <paramref name="Gone"/> is null.</summary>
+internal sealed record ReflectionGone(long Seq, Gone? Gone, long Entry) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Gone is null
+        ? Sql.Must($"update reflection set gone = null where item = {gathering} and seq = {Seq}")
+        : Sql.Must($"update reflection set gone = {Gone}, hidden = {Entry} where item = {gathering} and seq = {Seq}");
+}

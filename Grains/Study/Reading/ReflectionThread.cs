@@ -1,0 +1,130 @@
+using Grains.Cases;
+using Grains.Gatherings;
+using Grains.Notifications;
+using Grains.Organisation;
+
+namespace Grains.Study;
+
+/// <summary>What a member has written below all items: how many, and the latest to compare with.</summary>
+internal sealed class OwnTexts(long count, IEnumerable<PairSet> texts)
+{
+    public long Count { get; set; } = count;
+    public List<PairSet> Texts { get; } = [.. texts];
+}
+
+/// <summary>
+/// The thread below an item as its grain holds it, with the pairs of each text, so that a new one is compared in memory. Where
+/// a draft is not committed the whole is thrown away and loaded again.
+/// </summary>
+internal sealed class ReflectionThread : ITalk
+{
+    private readonly long _fence;
+    private readonly Dictionary<long, PairSet> _texts = [];
+    private readonly Dictionary<long, long> _roots = [];
+    private readonly Dictionary<long, Worth> _worths;
+    // What was restored has its point under the decision.
+    private readonly Dictionary<long, long> _restored = [];
+
+    public ReflectionThread(string item, long fence, Dictionary<long, Worth> worths, RoomOptions options)
+    {
+        (Id, _fence, _worths) = (item, fence, worths);
+        Posting = new PostingBook(options);
+        Moderation = new Moderation(this);
+    }
+
+    public string Id { get; }
+    public long Head { get; private set; }
+    public PostingBook Posting { get; }
+    public Moderation Moderation { get; }
+
+    public Draft Begin(DateTimeOffset now) => new(Id, _fence, Head, now);
+
+    public (string Rule, string Source)? EarnedBy(long seq) =>
+        _worths.GetValueOrDefault(seq, Worth.Nothing) == Worth.Point ? (PointRules.Reflection, $"{Id}/{_restored.GetValueOrDefault(seq, seq)}") : null;
+
+    public RoomAnswer Say(Post post, PairSet article, OwnTexts own, bool officer, Draft draft)
+    {
+        if (!Room.IsClientId(post.ClientId))
+        {
+            return new RoomAnswer(Rulebook.PostClientId);
+        }
+
+        if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
+        {
+            return new RoomAnswer(null, taken, draft.At, post.ClientId, Worth: _worths.GetValueOrDefault(taken, Worth.Nothing));
+        }
+
+        // In a topic everything is a reply, in writing, and earns nothing.
+        var isTopic = Topic.Is(Id);
+        post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
+        var text = PlainText.Clean(post.Text, lines: true);
+        var refusal = post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
+            : post.Clip is { Kind: not ClipKind.Voice } ? Rulebook.PostClip
+            : text.Length == 0 && post.Clip is null ? Rulebook.PostEmpty
+            : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? Rulebook.CaseText
+            : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
+            : Posting.AskTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
+        if (refusal is not null)
+        {
+            return new RoomAnswer(refusal, ClientId: post.ClientId);
+        }
+
+        var pairs = PairSet.Of(text);
+        var worth = isTopic ? Worth.Nothing : ReflectionRules.Judge(post.By, post.Clip, pairs, article, _texts.Values.Concat(own.Texts));
+        var entry = new Entry(draft.NextSeq, EntryKind.Message, draft.At, post.By.Member, post.By.Name, post.ClientId, post.ReplyTo, Text: text, Clip: post.Clip);
+        _worths[entry.Seq] = worth;
+        Write(draft, entry);
+        draft.Add(new ReflectionFact(entry.Seq, post.By.Member, ++own.Count, post.ReplyTo, _roots[entry.Seq], worth, draft.At));
+        if (post.ReplyTo is { } to && Posting.AuthorOf(to) is { } answered && answered != post.By.Member)
+        {
+            draft.Add(new PersonalCall(entry.Seq, post.By.Member, draft.At, answered));
+        }
+
+        if (isTopic)
+        {
+            draft.Add(new TopicReplied(draft.At));
+        }
+
+        own.Texts.Add(pairs);
+        if (EarnedBy(entry.Seq) is { } earned)
+        {
+            draft.Add(new Award(post.By.Member, earned.Rule, earned.Source, draft.At));
+        }
+
+        return new RoomAnswer(null, entry.Seq, entry.At, entry.ClientId, Worth: worth);
+    }
+
+    public void Write(Draft draft, Entry entry)
+    {
+        draft.Add(entry);
+        Apply(entry);
+        if (entry is { Kind: EntryKind.Hidden or EntryKind.Restored, Target: { } target })
+        {
+            Gone? gone = entry.Kind == EntryKind.Restored ? null : IsOwn(entry) ? Gone.TakenBack : Gone.Hidden;
+            draft.Add(new ReflectionGone(target, gone, entry.Seq));
+        }
+    }
+
+    /// <summary>An entry that is committed already, or about to be.</summary>
+    public void Apply(Entry entry)
+    {
+        Head = entry.Seq;
+        Posting.Apply(entry);
+        switch (entry)
+        {
+            case { Kind: EntryKind.Message }:
+                _roots[entry.Seq] = entry.Target is { } to ? _roots[to] : entry.Seq;
+                _texts[entry.Seq] = PairSet.Of(entry.Text ?? "");
+                break;
+            // Who takes something back may say it again, better.
+            case { Kind: EntryKind.Hidden, Target: { } target } when IsOwn(entry):
+                _texts.Remove(target);
+                break;
+            case { Kind: EntryKind.Restored, Target: { } target }:
+                _restored[target] = entry.Seq;
+                break;
+        }
+    }
+
+    private bool IsOwn(Entry hidden) => Posting.AuthorOf(hidden.Target!.Value) == hidden.Author;
+}

@@ -1,0 +1,22 @@
+namespace Grains.Study;
+
+/// <summary>How somebody comes to a thread.</summary>
+/// <param name="Officer">They judge what is said there.</param>
+internal sealed record ThreadDoor(bool Officer)
+{
+    /// <summary>The study item that it stands below.</summary>
+    public StudyText? Article { get; init; }
+
+    /// <summary>Of the node that a topic is for.</summary>
+    public string Path { get; init; } = "";
+}
+
+/// <summary>A thread stands below a study item, or is a topic of the forum.</summary>
+public sealed class ThreadDoors(Readership readers, Topics topics) : IFeature
+{
+    public static bool IsThread(string? id) => StudyRules.IsItem(id) || Topic.Is(id);
+
+    /// <summary>Null: there is nothing for them.</summary>
+    internal async ValueTask<ThreadDoor?> Enter(Actor by, string id) => Topic.Is(id) ? await topics.Enter(by, id)
+        : await readers.Enter(by, id) is { } item ? new ThreadDoor(item.Officer) { Article = item.Text } : null;
+}

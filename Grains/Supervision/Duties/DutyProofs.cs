@@ -1,0 +1,85 @@
+using Grains.Gatherings;
+using Grains.Study;
+using Storage;
+using Storage.Journal;
+using static Grains.Gatherings.GatheringType;
+
+namespace Grains.Supervision;
+
+/// <summary>A duty that a gathering can serve.</summary>
+/// <param name="Chosen">The signer confirmed it; until then, the agenda proposes it.</param>
+/// <param name="Proves">The gathering meets what this duty asks, for at least one organisation.</param>
+public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, bool Proves);
+
+/// <summary>Which duties a gathering that is over can serve, and what it lacks.</summary>
+/// <param name="GroupStudy">It is 集中学习.</param>
+/// <param name="ForBranches">It is held above the branches or by a club, so each branch's own people decide whether it counts there.</param>
+/// <param name="Kinds">The kinds that an amendment can give it.</param>
+public sealed record DutyProof(
+    DutyClaim[] Duties, bool GroupStudy, bool IsSigned, bool LongEnough, bool EnoughPresent, int ShortestMinutes, bool ForBranches, GatheringType[] Kinds);
+
+/// <summary>What a signature says that the gathering was.</summary>
+[GenerateSerializer, Immutable, Alias("served-duties")]
+public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)} where id = {gathering}");
+}
+
+/// <summary>Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can be confirmed.</summary>
+public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyPolicies policies, ProceedingsQueries proceedings, HubCalendar calendar) : IFeature
+{
+    public async Task<DutyProof> Of(Actor by, GatheringCharter charter)
+    {
+        var (gathering, versions) = ((await judge.Find(charter.Id))!, await policies.Versions());
+        var day = calendar.DateOf(gathering.OpensAt);
+        var (rules, offered) = (versions.Running(day), await Offered(gathering, versions));
+        var rows = await judge.Judge(gathering with { Confirmed = string.Join(' ', offered) }, versions);
+        var (chosen, turnout) = (gathering.Duties(rules), await judge.Turnout(gathering));
+        return new DutyProof(
+            [.. offered.Select(id => rules.First(it => it.Id == id)).Select(it => new DutyClaim(it.Id, it.Zh, it.En, chosen.Contains(it.Id), rows.Exists(row => row.Serves(it.Id))))],
+            await database.First<int>($"select count(*) from gathering g where g.id = {charter.Id} and {Hours.KindOfGathering} = 'GroupStudy'") > 0,
+            gathering.State == GatheringState.Signed, judge.IsLongEnough(gathering, versions), charter.Type.IsCommittee() ? turnout.HasHalf : turnout.IsEnough,
+            versions.ShortestMinutes(day, gathering.Duties),
+            gathering.Host is Hosted.Above or Hosted.Club, await Kinds(by, charter, gathering));
+    }
+
+    /// <summary>Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.</summary>
+    internal async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties)
+    {
+        var (gathering, versions) = ((await judge.Find(charter.Id))!, await policies.Versions());
+        if (kind is { } other && other != gathering.Type)
+        {
+            if (!(await Kinds(by, charter, gathering)).Contains(other))
+            {
+                return (Rulebook.DutyKind, null);
+            }
+
+            gathering = gathering with { Type = other, Confirmed = null };
+        }
+
+        string[] chosen = [.. (duties ?? gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt)))).Distinct()];
+        return chosen.Length > Serving.Most ? (Rulebook.DutiesMost, null)
+            : chosen.Except(await Offered(gathering, versions)).Any() ? (Rulebook.DutyNotNamed, null)
+            : (null, new ServedDuties(gathering.Type, chosen));
+    }
+
+    private async Task<string[]> Offered(DutyGathering gathering, DutyVersions versions) => Serving.Named(
+        gathering.Host, gathering.Type,
+        [.. Proceedings.Parse(gathering.Plan).Agenda.Select(static it => it.Title), gathering.Topic, .. (await proceedings.Gists(gathering.Id)).Select(static it => it.Text)],
+        versions.Running(calendar.DateOf(gathering.OpensAt)));
+
+    /// <summary>
+    /// Kinds with the same people expected. A vote belongs to its kind, and so does the secrecy of a 生活会's log, which only a late
+    /// entry doesn't have.
+    /// </summary>
+    private async Task<GatheringType[]> Kinds(Actor by, GatheringCharter charter, DutyGathering gathering)
+    {
+        var isLate = await database.First<int>($"select count(*) from late_entry where gathering = {charter.Id}") > 0;
+        GatheringType[] alike = [GatheringType.Lesson, ThemeDay, BranchMeeting, GroupMeeting, isLate ? OrganisationalLife : Flash];
+        return !alike.Contains(gathering.Type) || await database.First<int>($"select count(*) from vote where gathering = {charter.Id}") > 0 ? [gathering.Type] :
+        [
+            .. alike.Where(it => it == gathering.Type || (it.AskOffered(gathering.NodeKind, 0) is null && RosterScope.AskCall(charter with { Type = it }, by) is null
+                && (it.HasScope() || gathering.Subtree || gathering.Host != Hosted.Above))).Order(),
+        ];
+    }
+}

@@ -1,0 +1,55 @@
+using System.Text.Json.Serialization;
+using Dapper;
+using Grains.Gatherings;
+
+namespace Grains.Supervision;
+
+/// <summary>The figures of a file that can be wrong. 学时 have their own way. The names are stored; never rename one.</summary>
+public enum FileFigure { Terms, Gatherings, Duties, Visits, Audits, Ratings }
+
+/// <summary>The parts of a debrief that are the secretary's words. The names are stored; never rename one.</summary>
+public enum DebriefPart { Work, Problems, Plans }
+
+/// <param name="CountsAs">Its kind, and those whose duties it does too.</param>
+public sealed record FileGathering(string Id, [property: JsonIgnore] string Node, string Topic, GatheringType Type, DateOnly Day, [property: JsonIgnore] GatheringType[] CountsAs);
+
+[method: ExplicitConstructor]
+public sealed record FileVisit(string Enterprise, DateOnly Day);
+
+/// <summary>How the members rated the secretary in a 民主评议: the count of each grade, the best first.</summary>
+public sealed record FileRating(string NodeName, int Ballots, int[] Counts);
+
+[method: ExplicitConstructor]
+public sealed record FileObjection(
+    string Id, [property: JsonIgnore] string Member, [property: JsonIgnore] string Node, int Year, FileFigure Figure, string Text, DateTimeOffset At, DateTimeOffset DueAt,
+    string? Answer, string? AnsweredBy);
+
+public sealed record DebriefWords(DebriefPart Part, string Text);
+
+/// <summary>One year of a person's file, as far as the reader may see it. Each fact is from a day on which the person held the post.</summary>
+/// <param name="IsSecretary">In that year. An instructor's file has only goals and visits.</param>
+/// <param name="GoalPosts">The terms for which a goal can be proposed now.</param>
+/// <param name="Debrief">Absent before 1 December.</param>
+public sealed record SecretaryFile(
+    string Member, string Name, int Year, int[] Years, DateTimeOffset AsOf, bool IsOwn, bool IsSecretary, FileTerm[] Terms, FileGathering[] Gatherings, Counted Duties,
+    double Hours, int? HoursTarget, FileVisit[] Visits, BranchAudit[] Audits, FileRating[] Ratings, GoalView[] Goals, FileTerm[] GoalPosts, DebriefWords[]? Debrief,
+    FileObjection[] Objections);
+
+/// <summary>Changes the words of one part. An empty text brings back the draft's.</summary>
+public sealed record WriteDebrief(string? RequestId, int Year, DebriefPart? Part, string? Text);
+
+/// <summary>有误.</summary>
+public sealed record ObjectToFile(string? RequestId, int Year, FileFigure? Figure, string? Text);
+
+/// <summary>Answers in writing. A figure that is wrong is put right at the fact behind it.</summary>
+public sealed record AnswerObjection(string? RequestId, string? Text);
+
+/// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>
+public static class SecretaryFileActions
+{
+    public const string Answer = "secretary-file.answer";
+    public const string Export = "secretary-file.export";
+    public const string Goal = "secretary-file.goal";
+    public const string Look = "secretary-file.look";
+    public const string Object = "secretary-file.object";
+}

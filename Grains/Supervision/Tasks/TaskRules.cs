@@ -1,0 +1,24 @@
+namespace Grains.Supervision;
+
+internal static class TaskRules
+{
+    /// <summary>A measure that a fact has done can still be dropped: its proof may have been chosen by mistake.</summary>
+    /// <param name="shown">Its state with the facts counted.</param>
+    public static Refusal? Ask(Actor by, Measure it, MeasureState shown, MeasureStep step, Holders held) =>
+        Ask(by, step == MeasureStep.Drop ? it : it with { State = shown }, step, held);
+
+    public static Refusal? Ask(Actor by, Measure it, MeasureStep step, Holders held) => step switch
+    {
+        MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? Rulebook.TaskOwnerOnly
+            : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null : Rulebook.TaskStage,
+        MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? Rulebook.TaskOwnAccount
+            : !held.Holds(by, it.BookPath, it.BookRole) && !StandsIn(by, it, held) ? Rulebook.IssuerOnly
+            : it.State == MeasureState.HandedIn ? null : Rulebook.TaskStage,
+        _ => !held.Holds(by, it.BookPath, it.BookRole) ? Rulebook.IssuerOnly
+            : it.State == MeasureState.Open ? null : Rulebook.TaskStage,
+    };
+
+    /// <summary>The issuer's own account is for the others who keep the files there or above.</summary>
+    private static bool StandsIn(Actor by, Measure it, Holders held) =>
+        held.At(it.BookPath, it.BookRole).Contains(it.HandedInBy) && Rights.AskPersonnel(by, it.BookPath) is null;
+}

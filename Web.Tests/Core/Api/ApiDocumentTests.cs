@@ -1,0 +1,48 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.OpenApi;
+using Web.Tests.Support;
+
+namespace Web.Tests.Core;
+
+/// <summary>The API's document, from which the client's types are made, and the page that shows it.</summary>
+[Collection(PagesServer.Name)]
+public sealed class ApiDocumentTests(HubServer hub)
+{
+    /// <summary>HUB_WRITE_GOLDEN=1 rewrites the file. Read the diff before you commit it.</summary>
+    [Fact]
+    public async Task The_client_knows_the_API_as_it_is()
+    {
+        var document = await hub.Services.GetRequiredKeyedService<IOpenApiDocumentProvider>("v1").GetOpenApiDocumentAsync();
+        var told = await document.SerializeAsJsonAsync(OpenApiSpecVersion.OpenApi3_1) + "\n";
+        if (Environment.GetEnvironmentVariable("HUB_WRITE_GOLDEN") == "1")
+        {
+            await File.WriteAllTextAsync(Known(), told);
+        }
+
+        Assert.Equal(await File.ReadAllTextAsync(Known()), told);
+    }
+
+    [Fact]
+    public async Task The_hub_serves_the_document_that_the_client_knows()
+    {
+        using var caller = await hub.CallAsync(Tenant.Member);
+        Assert.Equal(await File.ReadAllTextAsync(Known()), (await caller.GetAsync("/api/openapi.json")).Expect(HttpStatusCode.OK).Text);
+    }
+
+    [Fact]
+    public async Task No_route_is_without_a_schema_for_its_answer()
+    {
+        var paths = JsonNode.Parse(await File.ReadAllTextAsync(Known()))!["paths"]!.AsObject();
+        Assert.Empty(
+            from path in paths
+            from operation in path.Value!.AsObject()
+            let answers = operation.Value!["responses"]!.AsObject().Where(static it => it.Key[0] is '2' or '3').ToList()
+            where answers.Count == 0 || answers.Exists(static it => it.Key is "200" or "201" && it.Value!["content"]?.AsObject().All(static type => type.Value!["schema"] is not null) != true)
+            select $"{operation.Key} {path.Key}");
+    }
+
+    private static string Known() => Path.Combine(Repository.Root(), "Web", "ClientApp", "openapi.json");
+}

@@ -1,0 +1,190 @@
+using System.Net;
+using System.Net.Sockets;
+using Grains.Notifications;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using Silo.Simulate;
+
+namespace Web.Tests.Notifications;
+
+/// <summary>Mail, and calls to addresses that people set themselves.</summary>
+public sealed class MailTests : IAsyncLifetime
+{
+    private readonly ShiftedClock _clock = new();
+    private readonly Simulator _provider;
+    private WebApplication _app = null!;
+
+    public MailTests() => _provider = new Simulator(_clock);
+
+    public async Task InitializeAsync() => _app = await Simulator.StartAsync(_provider, 0, default);
+
+    public async Task DisposeAsync() => await _app.DisposeAsync();
+
+    [Fact]
+    public async Task A_line_break_begins_no_header()
+    {
+        Assert.Empty((await Mail().Send(["a@example.cn"], "提醒\r\nBcc: b@example.cn", "text")).Missed);
+
+        Assert.Equal("提醒Bcc: b@example.cn", Assert.Single(_provider.Rung).Title);
+        Assert.False(_provider.Mail.Last!.Contains("Bcc"));
+    }
+
+    [Theory]
+    [InlineData("a@example.cn", "a@example.cn")]
+    [InlineData("Li.Hong@Example.cn", "li.hong@example.cn")]
+    [InlineData("a@example.cn\r\nBcc: b@example.cn", null)]
+    [InlineData("a@example.cn,b@example.cn", null)]
+    [InlineData("A <a@example.cn>", null)]
+    [InlineData("root@localhost", null)]
+    [InlineData("gu@[127.0.0.1]", null)]
+    [InlineData("gu@127.0.0.1", null)]
+    [InlineData("gu@[IPv6:::1]", null)]
+    [InlineData("gu@mail.example.cn", "gu@mail.example.cn")]
+    [InlineData("", null)]
+    public void An_address_is_one_address(string typed, string? read) => Assert.Equal(read, Grains.Notifications.Mail.Read(typed));
+
+    [Fact]
+    public async Task Who_has_no_mailbox_is_named_and_the_others_get_a_mail_each()
+    {
+        _provider.Faults = new ProviderFaults(Gone: ["b@example.cn"]);
+
+        var delivery = await Mail().Send(["a@example.cn", "b@example.cn", "c@example.cn"], "提醒", "text");
+
+        Assert.Equal(("b@example.cn", Miss.Refused), Assert.Single(delivery.Missed.Select(static one => (one.Key, one.Value))));
+        Assert.Equal(["a@example.cn", "c@example.cn"], _provider.Rung.Select(static it => it.User));
+    }
+
+    [Fact]
+    public async Task A_server_that_wants_no_mail_now_or_speaks_no_tls_gets_none()
+    {
+        _provider.Faults = new ProviderFaults(Busy: true);
+        Assert.Equal(Miss.Away, (await Mail().Send(["a@example.cn"], "提醒", "text")).Of("a@example.cn"));
+        _provider.Faults = new ProviderFaults();
+
+        Assert.Equal(Miss.Away, (await Mail(tls: true).Send(["a@example.cn"], "提醒", "text")).Of("a@example.cn"));
+
+        Assert.Empty(_provider.Rung);
+    }
+
+    [Theory]
+    [InlineData("https://updates.push.services.mozilla.com/wpush/v2/x", true)]
+    [InlineData("http://updates.push.services.mozilla.com/wpush/v2/x", false)]
+    [InlineData("https://localhost/x", false)]
+    [InlineData("https://127.0.0.1/x", false)]
+    [InlineData("https://2130706433/x", false)]
+    [InlineData("https://10.1.2.3/x", false)]
+    [InlineData("https://169.254.169.254/latest", false)]
+    [InlineData("https://[::1]/x", false)]
+    [InlineData("https://[::ffff:192.168.1.1]/x", false)]
+    [InlineData("https://[fd00::1]/x", false)]
+    [InlineData("https://[::10.1.2.3]/x", false)]
+    [InlineData("https://[64:ff9b:1::a01:203]/x", false)]
+    [InlineData("https://a:b@push.example.cn/x", false)]
+    [InlineData("file:///etc/passwd", false)]
+    public void People_set_only_addresses_outside_of_the_own_network(string typed, bool taken)
+    {
+        using var outside = new Outside(Options.Create(new OutsideOptions()));
+        Assert.Equal(taken, outside.Read(typed) is not null);
+    }
+
+    [Fact]
+    public async Task The_machines_own_public_address_is_as_little_called_as_loopback()
+    {
+        Assert.Contains(IPAddress.Loopback, Outside.Machine());
+        var own = IPAddress.Parse("203.0.113.7");
+        using var outside = new Outside(Options.Create(new OutsideOptions()), machine: () => [own]);
+        Assert.Null(outside.Read("https://203.0.113.7/hub"));
+        Assert.Null(outside.Read("https://[::ffff:203.0.113.7]/hub"));
+        Assert.NotNull(outside.Read("https://203.0.113.8/hub"));
+        await Assert.ThrowsAsync<HttpRequestException>(() => outside.Http.GetAsync(new Uri("https://203.0.113.7/hub")));
+
+        using var trusted = new Outside(Options.Create(new OutsideOptions { Trusted = "203.0.113.7" }), machine: () => [own]);
+        Assert.NotNull(trusted.Read("https://203.0.113.7/hub"));
+    }
+
+    [Theory]
+    [InlineData("https://fcm.googleapis.com/fcm/send/x", true)]
+    [InlineData("https://fcm.googleapis.com:443/fcm/send/x", true)]
+    [InlineData("https://fcm.googleapis.com:22/x", false)]
+    [InlineData("https://push.example.cn:8443/x", true)]
+    public void A_push_service_is_called_at_the_usual_port_unless_it_is_trusted(string typed, bool taken)
+    {
+        using var outside = new Outside(Options.Create(new OutsideOptions { Trusted = "push.example.cn" }));
+        Assert.Equal(taken, outside.ReadUsual(typed) is not null);
+    }
+
+    [Fact]
+    public async Task A_name_that_leads_into_the_own_network_is_not_called_and_redirects_are_not_followed()
+    {
+        using var outside = new Outside(Options.Create(new OutsideOptions()));
+        var inside = new Uri(_app.Urls.First().Replace("127.0.0.1", "localhost", StringComparison.Ordinal));
+        await Assert.ThrowsAsync<HttpRequestException>(() => outside.Http.GetAsync(inside));
+
+        using var trusted = new Outside(Options.Create(new OutsideOptions { Trusted = "127.0.0.1" }));
+        using var answer = await trusted.Http.GetAsync(new Uri($"{_app.Urls.First()}/tap?user=a&url=/messages"));
+        Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
+    }
+
+    [Fact]
+    public async Task Through_the_companys_proxy_no_name_leads_into_the_own_network_either()
+    {
+        using var proxy = new TcpListener(IPAddress.Loopback, 0);
+        proxy.Start();
+        using var outside = new Outside(Options.Create(new OutsideOptions()), new Always(new Uri($"http://{proxy.LocalEndpoint}")));
+        await Assert.ThrowsAsync<HttpRequestException>(() => outside.Http.GetAsync(new Uri("https://localhost/x")));
+        Assert.False(proxy.Pending());
+
+        var call = outside.Http.GetAsync(new Uri("https://push.example.invalid/x"));
+        using var asked = await proxy.AcceptTcpClientAsync();
+        using var reader = new StreamReader(asked.GetStream());
+        Assert.Equal("CONNECT push.example.invalid:443 HTTP/1.1", await reader.ReadLineAsync());
+        await asked.GetStream().WriteAsync("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => call);
+    }
+
+    [Fact]
+    public async Task What_never_left_the_hub_is_told_from_what_has_no_answer()
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        using var http = ProviderCalls.Create();
+        Assert.Equal(TimeSpan.FromSeconds(10), http.Timeout);
+
+        // A firewall lets nothing through after the first greeting.
+        using var late = new CancellationTokenSource();
+        using var one = new StringContent("a");
+        var behindTls = http.PostAsync(new Uri($"https://{server.LocalEndpoint}"), one, late.Token);
+        using var firewall = await server.AcceptTcpClientAsync();
+        await late.CancelAsync();
+        Assert.True(ProviderCalls.IsUnsent(await Assert.ThrowsAnyAsync<OperationCanceledException>(() => behindTls)));
+
+        // This one has read it, and says nothing.
+        using var end = new CancellationTokenSource();
+        using var two = new StringContent("a");
+        var open = http.PostAsync(new Uri($"http://{server.LocalEndpoint}"), two, end.Token);
+        using var silent = await server.AcceptTcpClientAsync();
+        using var reader = new StreamReader(silent.GetStream());
+        while (await reader.ReadLineAsync() is { Length: > 0 })
+        {
+        }
+
+        Assert.Equal('a', (char)reader.Read());
+        await end.CancelAsync();
+        Assert.False(ProviderCalls.IsUnsent(await Assert.ThrowsAnyAsync<OperationCanceledException>(() => open)));
+    }
+
+    private Mail Mail(bool tls = false) => new(
+        Options.Create(new MailOptions { Host = "127.0.0.1", Port = _provider.Mail.Port, Tls = tls, From = "hub@example.cn" }),
+        Options.Create(new InboxOptions()), _clock, NullLogger<Mail>.Instance);
+
+    private sealed class Always(Uri proxy) : IWebProxy
+    {
+        public ICredentials? Credentials { get; set; }
+
+        public Uri GetProxy(Uri destination) => proxy;
+
+        public bool IsBypassed(Uri host) => false;
+    }
+}

@@ -1,0 +1,42 @@
+using System.Reflection;
+using Grains.Admin;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+
+namespace Web.Admin;
+
+/// <summary>备份与升级. A backup holds every name, so it is made and read on the server only, never through a route.</summary>
+[Tags("Backups")]
+public sealed class BackupRoutes : IRoutes
+{
+    private const int Listed = 10;
+
+    private static readonly string Version = typeof(BackupRoutes).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        var system = api.MapAdmin(Duty.System);
+        system.MapGet("/backups", static async (BackupQueries backups, RestoreHold hold, HubDatabase database, TimeProvider clock, CancellationToken cancellation) =>
+        {
+            var plan = await UpgradePlan.MakeAsync(database, cancellation);
+            return Answers.Ok(new BackupsView(
+                await backups.Latest(Listed, cancellation), clock.GetUtcNow() - plan.BackupAt > BackupQueries.Stale, await hold.Read(cancellation),
+                Version, database.Product, plan.Schema, plan.Program, plan.DatabaseBytes, plan.FreeBytes));
+        });
+        system.MapPost("/backups/confirm", static async (Operating by, RestoreHold hold, TimeProvider clock) =>
+        {
+            await hold.Confirm(by.Operator.Id, clock.GetUtcNow());
+            return Answers.Done(null);
+        });
+    }
+}
+
+/// <summary>The latest backups, and the versions of the process that answers.</summary>
+/// <param name="Stale">The newest backup is over 48 hours old.</param>
+/// <param name="Schema">The database's version. Above <paramref name="Program"/>, an upgrade has begun and has not reached this process.</param>
+/// <param name="FreeBytes">Absent on PostgreSQL.</param>
+public sealed record BackupsView(
+    IReadOnlyList<BackupLine> Backups, bool Stale, Restored? Restored, string Version, string Database, long Schema, long Program, long DatabaseBytes, long? FreeBytes);

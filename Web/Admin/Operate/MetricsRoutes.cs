@@ -1,0 +1,35 @@
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Hosting;
+
+namespace Web.Admin;
+
+/// <summary>
+/// This node's figures: for a collector that shows <see cref="WebSettings.MetricsToken"/>, and for operators. No address
+/// is trusted: a proxy on this machine passes on what the whole world asks.
+/// </summary>
+public static class MetricsRoutes
+{
+    private const string Bearer = "Bearer ";
+
+    public static void MapMetrics(this IEndpointRouteBuilder endpoints) => endpoints.MapGet("/metrics", Read).AllowAnonymous();
+
+    /// <summary>For a silo without web, which has no sessions: with the token only.</summary>
+    public static void MapOwnMetrics(this IEndpointRouteBuilder endpoints) => endpoints.MapGet(
+        "/metrics", static (HttpContext context, WebSettings settings, MetricBoard board) => Knows(context, settings) ? Text(board) : Results.NotFound());
+
+    private static async Task<IResult> Read(
+        HttpContext context, WebSettings settings, MetricBoard board, OperatorDoor door, CancellationToken cancellation) =>
+        Knows(context, settings) || await door.AskAsync(context, cancellation) is not { } refusal ? Text(board) : Answers.Refused(refusal);
+
+    private static IResult Text(MetricBoard board) => Results.Text(PrometheusText.Write(board.Read()), PrometheusText.ContentType);
+
+    private static bool Knows(HttpContext context, WebSettings settings) =>
+        settings.MetricsToken is { Length: > 0 } token
+        && CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(context.Request.Headers.Authorization.ToString()), Encoding.UTF8.GetBytes(Bearer + token));
+}

@@ -1,0 +1,80 @@
+using Grains.Admin;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Admin;
+
+/// <summary>系统管理: how operators sign in, the overview, and members' accounts.</summary>
+[Tags("Admin")]
+public sealed class AdminRoutes : IRoutes
+{
+    /// <summary>A web node reports every second.</summary>
+    private static readonly TimeSpan Heard = TimeSpan.FromSeconds(10);
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/admin/key", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) => desk.KeyAsync(context, asked)).AllowAnonymous();
+        api.MapPost("/admin/sign-in", static (OperatorSignIn asked, HttpContext context, OperatorDesk desk) => desk.SignInAsync(context, asked)).AllowAnonymous();
+        var anyone = api.MapAdmin();
+        anyone.MapGet("/me", static (Operating by) => Answers.Ok(by.Operator));
+        anyone.MapPost("/sign-out", SignOut);
+        anyone.MapGet("/overview", Overview);
+        api.MapAdmin(Duty.Security).MapPost("/accounts", Account);
+    }
+
+    private static async Task<Answer> SignOut(HttpContext context, OperatorSessions sessions)
+    {
+        await sessions.End(OperatorHandler.SessionOf(context.Request)!);
+        context.Response.Cookies.Delete(OperatorHandler.Name, SessionCookie.Options(context.Request, null));
+        return Answers.Done(null);
+    }
+
+    private static async Task<Answer<OverviewView>> Overview(
+        Operating by, Alarms alarms, OperatorAccounts operators, HubDatabase database, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+    {
+        var now = clock.Now();
+        var told = await grains.GetGrain<IOperationsGrain>(IOperationsGrain.Key).Read(now - Heard);
+        return new OverviewView(
+            now,
+            [.. await alarms.Troubles(cancellation)],
+            (await alarms.AddressesOf(by.Operator.Id, cancellation)).Count > 0,
+            database.Product,
+            [.. told.Samples.GroupBy(static it => it.Node, static (node, samples) => samples.Last()).Select(static it => new NodeLoad(it.Node, it.Connections, it.Processor, it.MemoryMb))],
+            [.. (await operators.All(cancellation)).Select(static it => it.Operator)],
+            await operators.AreSeparate(cancellation));
+    }
+
+    private static async Task<Answer<AccountState>> Account(
+        AccountRequest asked, Operating by, AccountService accounts, AccountLocks locks, SessionEnds sessions, CancellationToken cancellation)
+    {
+        if (RegistrationNumber.Parse(asked.Number, out var number) is { } malformed)
+        {
+            return malformed;
+        }
+
+        if (await accounts.Find(number, cancellation) is not { Member: var member })
+        {
+            return Rulebook.AccountUnknown;
+        }
+
+        var (state, ended) = await locks.Take(by, member, asked.Step);
+        sessions.Ended(member, ended);
+        return state;
+    }
+}
+
+/// <summary>How the hub is doing. Without troubles, all is well.</summary>
+/// <param name="Reachable">Alarms reach the caller on some channel.</param>
+/// <param name="Separate">三员分立 is on.</param>
+public sealed record OverviewView(DateTimeOffset At, Trouble[] Troubles, bool Reachable, string Database, NodeLoad[] Nodes, Operator[] Operators, bool Separate);
+
+/// <summary>A web node's last second.</summary>
+public sealed record NodeLoad(string Node, int Connections, double Processor, int MemoryMb);
+
+/// <summary>The exact registration number of an account, and what to do with it. It is sent in the body, so that no proxy logs it.</summary>
+public sealed record AccountRequest(string? Number, AccountStep Step);

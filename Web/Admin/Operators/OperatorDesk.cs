@@ -1,0 +1,106 @@
+using Grains.Admin;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Http;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Admin;
+
+/// <summary>An operator's name and both factors.</summary>
+/// <param name="Password">At the first sign-in, the code from <c>hub operator add</c>.</param>
+/// <param name="Code">The six digits of the authenticator app.</param>
+/// <param name="Next">A new password. The first sign-in needs one.</param>
+public sealed record OperatorSignIn(string? Name, string? Password, string? Code = null, string? Next = null);
+
+/// <summary>Signs operators in. The answer does not tell which of the name, the password and the code was wrong.</summary>
+public sealed class OperatorDesk(
+    OperatorAccounts accounts, OperatorSessions sessions, Passwords passwords, PasswordPolicy policy, SignInThrottle throttle, TimeProvider clock) : IFeature
+{
+    private const int NameMost = 100;
+
+    /// <summary>The key for the authenticator app. It is shown only to the holder of the first code, and never again after that.</summary>
+    public async Task<Answer<AuthenticatorKey>> KeyAsync(HttpContext context, OperatorSignIn asked)
+    {
+        var (refused, account) = await CheckAsync(context, asked, static it => it.CodeUntil is not null);
+        if (account is null)
+        {
+            return refused!.Refusal == Rulebook.OperatorWrong ? Rulebook.OperatorFirstCode : refused;
+        }
+
+        return Authenticator.KeyOf(account.TotpSecret, "Hub", $"{account.Name}@{context.Request.Host.Host}");
+    }
+
+    public async Task<Answer<Operator>> SignInAsync(HttpContext context, OperatorSignIn asked)
+    {
+        if (asked.Next is { } next && (next == asked.Password ? Rulebook.PasswordSame : policy.Advise(next, null, asked.Name ?? "")) is { } advice)
+        {
+            return Answers.Refused(Rulebook.PasswordWeak, "next", advice);
+        }
+
+        long? step = null;
+        var (refused, account) = await CheckAsync(context, asked, it => (step = Authenticator.StepOf(it.TotpSecret, asked.Code, clock.Now())) is not null);
+        if (account is null)
+        {
+            return refused!;
+        }
+
+        if (account.CodeUntil is not null && asked.Next is null)
+        {
+            return Rulebook.PasswordMustChange;
+        }
+
+        var token = SessionToken.Create();
+        if (await sessions.Open(account, step!.Value, asked.Next is null ? account.Hash : passwords.Hash(asked.Next), SessionToken.IdOf(token)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        context.Response.Cookies.Append(OperatorHandler.Name, token, SessionCookie.Options(context.Request, null));
+        return account.Operator;
+    }
+
+    /// <param name="also">What has to hold besides the password. Failing it is slowed down like a wrong password.</param>
+    private async Task<(Refused? Refused, OperatorAccount? Account)> CheckAsync(HttpContext context, OperatorSignIn asked, Func<OperatorAccount, bool> also)
+    {
+        if (asked is not { Name.Length: > 0 and <= NameMost, Password.Length: > 0 and <= PasswordPolicy.Longest * 2 })
+        {
+            return (Answers.Refused(Rulebook.Invalid), null);
+        }
+
+        var (address, name) = (Throttle.AddressOf(context), $"operator {asked.Name.Trim().ToLowerInvariant()}");
+        var account = await accounts.Find(asked.Name, context.RequestAborted);
+        using var place = throttle.Place(address);
+        if ((throttle.Count(address) ?? (place.IsAcquired ? throttle.Try(name, address, account?.Hash ?? "") : SignInThrottle.PlaceWait)) is { } wait)
+        {
+            return (Answers.Refused(Rulebook.SignInTooMany, wait), null);
+        }
+
+        using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
+        if (!turn.IsAcquired)
+        {
+            return (Answers.Refused(Rulebook.Busy), null);
+        }
+
+        if (!passwords.Check(account?.Hash ?? "", asked.Password).Right || account!.CodeUntil <= clock.Now())
+        {
+            return (Answers.Refused(Rulebook.OperatorWrong), null);
+        }
+
+        // Somebody who has the password could guess the six digits from many addresses, so these tries are also counted together.
+        if (throttle.Try(name, "anywhere", account.Hash) is { } guessing)
+        {
+            return (Answers.Refused(Rulebook.SignInTooMany, guessing), null);
+        }
+
+        if (!also(account))
+        {
+            // Not awaited: the time that it takes would tell that the password was right.
+            sessions.NoteWrongCode(account).Ignore();
+            return (Answers.Refused(Rulebook.OperatorWrong), null);
+        }
+
+        throttle.Right(name, address);
+        throttle.Right(name, "anywhere");
+        return (null, account);
+    }
+}

@@ -1,0 +1,69 @@
+using Grains.Admin;
+using Grains.Notifications;
+using Grains.Organisation;
+using Grains.Registry;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.Options;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Admin;
+
+/// <summary>The company's directory: operators see counts, and the officers of a branch see who has left.</summary>
+[Tags("Staff")]
+public sealed class DirectoryRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        var admin = api.MapAdmin(Duty.System);
+        admin.MapGet("/directory", Read);
+        admin.MapPost("/directory/runs", static async (Operating by, DirectoryRuns runs) => Answers.Done(await runs.Ask(by.Operator.Id)));
+        admin.MapPost("/directory/runs/{id}", static async (string id, DecideRun asked, Operating by, DirectoryRuns runs) =>
+            Answers.Done(await runs.Decide(by.Operator.Id, id, asked.Accept)));
+
+        api.MapGet("/leavers", List);
+        api.MapPost("/leavers/{id}/transfer", static async (string id, BeginTransfer asked, Acting by, Leavers leavers) => Answers.Done(await leavers.Transfer(by, id, asked)));
+        api.MapPost("/leavers/{id}/keep", static async (string id, KeepLeaver asked, Acting by, Leavers leavers) => Answers.Done(await leavers.Keep(by, id, asked)));
+    }
+
+    private static async Task<Answer<DirectoryView>> Read(
+        HttpRequest request, IEnumerable<IProvider> providers, Identities identities, SecondFactors factors, DirectoryRuns runs, IOptions<DirectoryOptions> directory,
+        IOptions<InboxOptions> hub)
+    {
+        var (linked, (ended, working), settings) = (await identities.Count(), await factors.CountPasskeys(request.Host.Host), directory.Value);
+        return new DirectoryView(
+            [.. providers.Where(static it => it.IsOn).OrderBy(static it => it.Provider).Select(it =>
+                new ConnectedView(it.Provider, it.Title, new Uri(hub.Value.Url, $"{it.Entrance}/back").AbsoluteUri, linked.GetValueOrDefault(it.Provider)))],
+            working, ended, settings.IsOn ? settings.Url?.GetLeftPart(UriPartial.Authority) ?? settings.File : null, $"{settings.At:HH:mm}", await runs.Latest());
+    }
+
+    private static async Task<Answer<IReadOnlyList<Leaver>>> List(Acting by, Leavers leavers, Looks looks, CancellationToken cancellation)
+    {
+        var found = await leavers.Of(by, cancellation);
+        foreach (var node in found.Select(static it => it.Node).Distinct())
+        {
+            if (await looks.NoteAsync(by.Actor.Member, DirectoryActions.Look, node, "") is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return Answers.Ok(found);
+    }
+}
+
+/// <summary>What is connected for signing in, and the latest runs of the directory.</summary>
+/// <param name="Passkeys">Those that work at this <c>Url</c>, and would end with another.</param>
+/// <param name="PasskeysEnded">Those that were made for another <c>Url</c>.</param>
+/// <param name="Source">The server or the file; absent where there is neither.</param>
+/// <param name="At">The time of the nightly run.</param>
+public sealed record DirectoryView(ConnectedView[] Providers, int Passkeys, int PasskeysEnded, string? Source, string At, IReadOnlyList<DirectoryRun> Runs);
+
+/// <param name="Callback">To be registered at the provider.</param>
+/// <param name="Linked">How many members have an identity there.</param>
+public sealed record ConnectedView(Provider Provider, string Title, string Callback, int Linked);
+
+/// <param name="Accept">True: so many have left indeed. False: the directory was wrong.</param>
+public sealed record DecideRun([property: System.Text.Json.Serialization.JsonRequired] bool Accept);

@@ -1,0 +1,93 @@
+using Grains.Cases;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Core;
+using Web.Hosting;
+using Web.Registry;
+using Web.Study;
+
+namespace Web.Cases;
+
+/// <summary>The reporter's routes. Each is a POST, so that no address holds a word or a code.</summary>
+[Tags("Disclosures")]
+public sealed class BoxRoutes : IRoutes
+{
+    /// <summary>Units are searched while people type.</summary>
+    private const int SearchesPerTry = 4;
+    /// <summary>A photographed page stays legible, and fits a seal of 1 MB.</summary>
+    private static readonly PictureSize Evidence = new(2_000, 6_000, 1_000_000);
+    /// <summary>Decoding takes up to 100 MB, and anybody can ask for it.</summary>
+    private static readonly SemaphoreSlim Drawing = new(1, 1);
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        var box = api.MapGroup(Unobserved.Page).AllowAnonymous().DisableRateLimiting();
+        box.MapPost("/units", static async (UnitSearch asked, DeskFinder finder) => Answers.Ok(await finder.Search(asked.Word))).AddEndpointFilter(Limited(SearchesPerTry));
+
+        var coded = box.MapGroup("").AddEndpointFilter(Limited(1));
+        coded.MapPost("/send", static async (FileDisclosure asked, DisclosureBox reports) =>
+            Answers.Done(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.File(receipt, asked) : Rulebook.Invalid));
+        coded.MapPost("/open", static async (OpenBox asked, DisclosureBox reports) =>
+            Answers.Found(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Open(receipt) : null));
+        coded.MapPost("/add", static async (AddToBox asked, DisclosureBox reports) =>
+            Answers.Done(Receipt.TryRead(asked.Receipt, out var receipt) ? await reports.Add(receipt, asked.RequestId, asked.Text) : Rulebook.NotFound));
+        coded.MapPost("/picture", AddPicture);
+    }
+
+    private static Func<EndpointFilterInvocationContext, EndpointFilterDelegate, ValueTask<object?>> Limited(int times) => (call, next) =>
+    {
+        var services = call.HttpContext.RequestServices;
+        var most = times * services.GetRequiredService<WebSettings>().DeclarationsPerAddress;
+        return services.GetRequiredService<BoxThrottle>().Allows($"{times} {Throttle.AddressOf(call.HttpContext)}", most)
+            ? next(call)
+            : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
+    };
+
+    /// <summary>The body is the picture itself, so no file name comes with it. It is never written to a disk as it came.</summary>
+    private static async Task<Answer> AddPicture([FromHeader(Name = "X-Receipt")] string? code, HttpContext context, DisclosureBox reports, CancellationToken cancellation)
+    {
+        if (!Receipt.TryRead(code, out var receipt) || !await reports.Knows(receipt))
+        {
+            return Rulebook.NotFound;
+        }
+
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = DisclosureRules.PictureBytes;
+        using var body = new MemoryStream();
+        await context.Request.Body.CopyToAsync(body, cancellation);
+        return await Redraw(body.ToArray(), cancellation) is { } picture ? Answers.Done(await reports.AddPicture(receipt, picture.Jpeg)) : Rulebook.DisclosurePicture;
+    }
+
+    private static async Task<SmallPicture?> Redraw(byte[] bytes, CancellationToken cancellation)
+    {
+        await Drawing.WaitAsync(cancellation);
+        try
+        {
+            return PictureHeader.Read(bytes) is { Kind: not PictureKind.Gif } ? SmallPicture.From(bytes, Evidence) : null;
+        }
+        finally
+        {
+            Drawing.Release();
+        }
+    }
+}
+
+/// <summary>Part of a unit's name.</summary>
+public sealed record UnitSearch(string? Word);
+
+/// <summary>Asks after a report.</summary>
+public sealed record OpenBox(string? Receipt)
+{
+    /// <summary>Never printed.</summary>
+    public override string ToString() => nameof(OpenBox);
+}
+
+/// <summary>Adds a text to a report.</summary>
+public sealed record AddToBox(string? Receipt, string? RequestId, string? Text)
+{
+    /// <summary>Never printed.</summary>
+    public override string ToString() => nameof(AddToBox);
+}

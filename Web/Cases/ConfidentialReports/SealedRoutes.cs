@@ -1,0 +1,129 @@
+using Grains.Cases;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Admin;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Cases;
+
+/// <summary>举报办理, and the statistic and policy. For anybody but a 纪检委员, the desk's routes are not there.</summary>
+[Tags("Disclosures")]
+public sealed class SealedRoutes : IRoutes
+{
+    public const string TokenHeader = "X-Unlock";
+    private const int GuessesPerMinute = 10;
+    /// <summary>Whoever has a copy of the database can guess as long as they like.</summary>
+    private const int PassphraseLeast = 14;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        var desk = api.MapGroup("/sealed").AddEndpointFilter(InspectorsOnly);
+        desk.MapGet("/key", static async (HttpContext context, ReaderKeys keys) => Answers.Ok(new ReaderView(await keys.Has(context.User.Member()))));
+        desk.MapPost("/key", SetPassphrase).AddEndpointFilter(FewGuesses);
+        desk.MapPost("/unlock", Unlock).AddEndpointFilter(FewGuesses);
+        desk.MapPost("/lock", static async (HttpContext context, ReaderKeys keys) =>
+        {
+            await keys.Lock(context.User.Session());
+            return Answers.Done(null);
+        });
+
+        var open = desk.MapGroup("").AddEndpointFilter(UnlockedOnly);
+        open.MapPost("/list", static async (HttpContext context, DisclosureDesk reports) => Answers.Ok(await reports.List(By(context))));
+        open.MapPost("/open", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) => Answers.Either(await reports.Open(By(context), asked.Id ?? "")));
+        open.MapPost("/picture", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Picture(By(context), asked.Id ?? "", asked.About)));
+        open.MapPost("/look", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) =>
+            Answers.Either(await reports.Look(By(context), asked.Id ?? "", asked.About)));
+        open.MapPost("/step", static async (SealedStep asked, HttpContext context, DisclosureDesk reports) =>
+            Answers.Done(asked.Step is null ? Rulebook.Invalid : await reports.Do(By(context), asked.Id ?? "", asked.Step)));
+        open.MapPost("/take-over", static async (AskSealed asked, HttpContext context, DisclosureDesk reports) => Answers.Done(await reports.TakeOver(By(context), asked.Id ?? "")));
+        open.MapPost("/hand-over", static async (HandOverSealed asked, HttpContext context, DisclosureDesk reports) =>
+        {
+            await reports.HandOver(By(context), asked.Member);
+            return Answers.Done(null);
+        });
+
+        api.MapGet("/disclosure-policy", static async Task<Answer<DisclosurePolicyView>> (Acting by, DisclosurePolicies policies, DisclosureRounds rounds) =>
+            Rights.AskOperator(by) is { } refusal ? refusal : new DisclosurePolicyView(await policies.Latest(), Rights.AskPolicy(by) is null, await rounds.Quarters()));
+        api.MapPost("/disclosure-policy", static async (SetDisclosurePolicy asked, Acting by, DisclosurePolicies policies) => Answers.Done(await policies.Set(by, asked)));
+        api.MapAdmin().MapGet("/disclosures", static async (DisclosureRounds rounds) => Answers.Ok(await rounds.Quarters()));
+    }
+
+    private static OpenReaderKey By(HttpContext context) => context.Features.GetRequiredFeature<OpenReaderKey>();
+
+    private static async ValueTask<object?> InspectorsOnly(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        var by = await Acting.BindAsync(call.HttpContext);
+        call.HttpContext.Features.Set(by);
+        return ReaderKeys.IsInspector(by) ? await next(call) : Answers.Refused(Rulebook.NotFound);
+    }
+
+    private static ValueTask<object?> FewGuesses(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
+        call.HttpContext.RequestServices.GetRequiredService<BoxThrottle>().Allows(call.HttpContext.User.Member(), GuessesPerMinute)
+            ? next(call)
+            : new(Answers.Refused(Rulebook.TooMany, TimeSpan.FromMinutes(1)));
+
+    private static async ValueTask<object?> UnlockedOnly(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    {
+        var context = call.HttpContext;
+        using var reading = await context.RequestServices.GetRequiredService<ReaderKeys>()
+            .Resume(context.Features.GetRequiredFeature<Acting>(), context.User.Session(), context.Request.Headers[TokenHeader]);
+        context.Features.Set(reading);
+        return reading is null ? Answers.Refused(Rulebook.DisclosureLocked) : await next(call);
+    }
+
+    private static async Task<Answer<Unlocked>> Unlock(Passphrase asked, HttpContext context, ReaderKeys keys, DisclosureDesk reports)
+    {
+        var session = context.User.Session();
+        if (await keys.Unlock(context.User.Member(), session, asked.Text ?? "") is not { } unlocked)
+        {
+            return Rulebook.DisclosurePassphrase;
+        }
+
+        // Unlocking is the moment at which reports that have to move can be moved.
+        using var reading = await keys.Resume(context.Features.GetRequiredFeature<Acting>(), session, unlocked.Token);
+        await (reading is null ? Task.CompletedTask : reports.List(reading));
+        return unlocked;
+    }
+
+    private static async Task<Answer<Unlocked>> SetPassphrase(
+        Passphrase asked, HttpContext context, ReaderKeys keys, PasswordPolicy policy, Passwords passwords, AccountService accounts, MemberQueries members, CancellationToken cancellation)
+    {
+        var (member, text) = (context.User.Member(), asked.Text ?? "");
+        // The password has a cheaper hash, and passes through other hands and other systems.
+        return text.EnumerateRunes().Count() < PassphraseLeast || policy.Advise(text, await members.Profile(member, cancellation)) is not null
+            || passwords.Check((await accounts.Load(member, cancellation))?.Hash ?? "", text).Right
+            ? Rulebook.DisclosureWeak
+            : Answers.Either(await keys.Set(member, context.User.Session(), text, asked.Proof, asked.Anew == true));
+    }
+}
+
+/// <summary>Whether the 纪检委员 has set a passphrase. Without one, no report can be sealed for them.</summary>
+public sealed record ReaderView(bool HasKey);
+
+/// <summary>A reader's passphrase.</summary>
+/// <param name="Proof">To change it: the old one, or the recovery code.</param>
+/// <param name="Anew">Both are lost. The new key opens no earlier report.</param>
+public sealed record Passphrase(string? Text, [Optional] string? Proof, [Optional] bool? Anew)
+{
+    /// <summary>Never printed.</summary>
+    public override string ToString() => nameof(Passphrase);
+}
+
+/// <summary>Names a report. It is in the body, so that no address holds it.</summary>
+/// <param name="About">A picture's id, or a name that stands in the report.</param>
+public sealed record AskSealed(string? Id, [Optional] string? About);
+
+/// <summary>A step in a report.</summary>
+public sealed record SealedStep(string? Id, DeskStep? Step);
+
+/// <summary>Names the new reader.</summary>
+public sealed record HandOverSealed(string? Member);
+
+/// <summary>The latest policy on reports, and their only statistic.</summary>
+public sealed record DisclosurePolicyView(DisclosurePolicy Policy, bool MayChange, QuarterCount[] Quarters);

@@ -1,0 +1,44 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Scalar.AspNetCore;
+using Web.Admin;
+
+namespace Web.Core;
+
+/// <summary>The API's document, and a page on which a member or an operator reads it and tries the API.</summary>
+[Tags("Api")]
+public sealed class DocumentRoutes : IRoutes
+{
+    private const string Page =
+        "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport content='width=device-width'><title>Hub API</title>"
+        + "<div id=page></div><script src=/api/reference/scalar.js></script><script src=/api/reference/start.js></script>";
+
+    /// <summary>Nothing from outside: neither fonts nor anybody's services.</summary>
+    private const string Start =
+        "Scalar.createApiReference('#page', { url: '/api/openapi.json', withDefaultFonts: false, telemetry: false, showDeveloperTools: 'never', hideClientButton: true, agent: { disabled: true }, mcp: { disabled: true } })";
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        // Operators set up webhooks, and are often no members.
+        var docs = api.MapGroup("").AllowAnonymous().ExcludeFromDescription().AddEndpointFilter(static async (call, next) =>
+            call.HttpContext is var context && (context.User.Identity?.IsAuthenticated == true || (await context.AuthenticateAsync(OperatorHandler.Name)).Succeeded)
+                ? await next(call) : Answers.Refused(Rulebook.NotSignedIn));
+        // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
+        docs.MapGet("/openapi.json", static () => Results.Stream(typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!, "application/json"));
+        docs.MapGet("/reference", static (HttpContext context) =>
+        {
+            // It sets its styles itself.
+            var headers = context.Response.Headers;
+            headers.ContentSecurityPolicy = headers.ContentSecurityPolicy.ToString().Replace("style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
+            return Results.Text(Page, "text/html");
+        });
+        docs.MapGet("/reference/start.js", static () => Results.Text(Start, "text/javascript"));
+        docs.MapGet("/reference/scalar.js", static (HttpContext context) =>
+        {
+            (context.Response.Headers.ContentEncoding, context.Response.Headers.CacheControl) = ("gzip", "private, max-age=3600");
+            return Results.Stream(typeof(ScalarOptions).Assembly.GetManifestResourceStream("ScalarStaticAssets.scalar.js")!, "text/javascript");
+        });
+    }
+}

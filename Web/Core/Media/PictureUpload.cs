@@ -1,0 +1,120 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.Net.Http.Headers;
+using Storage;
+
+namespace Web.Core;
+
+/// <summary>
+/// Takes a picture, a recording where <paramref name="clips"/> may be sent, or a file in a <paramref name="chat"/> out of a multipart body, part by part into spool files, each bounded and known by its own bytes. The
+/// names and types that the sender claims are not read at all, but for what a file is called.
+/// </summary>
+public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncDisposable
+{
+    public const long PictureMost = 10 * 1024 * 1024;
+    public const long ThumbMost = 200 * 1024;
+    /// <summary>Both pictures with the multipart frame around them.</summary>
+    public const long BodyMost = PictureMost + ThumbMost + (16 * 1024);
+
+    /// <summary>The same for a room or chat, which takes videos.</summary>
+    public const long VideoBodyMost = SpooledClip.VideoMost + (16 * 1024);
+
+    private const int PartsMost = 8;
+    private const int BoundaryMost = 100;
+
+    /// <summary>Believed only of a recording that does not tell its length.</summary>
+    private int _statedSeconds;
+
+    public SpooledPicture? Picture { get; private set; }
+
+    public SpooledPicture? Thumb { get; private set; }
+
+    public SpooledClip? Clip { get; private set; }
+
+    public ClipKind ClipKind { get; private set; }
+
+    public FileStream? File { get; private set; }
+
+    public string FileName { get; private set; } = "";
+
+    /// <summary>Length of the recording as measured.</summary>
+    public int Seconds => Clip?.Recording is { Duration: > 0 } recording ? recording.Seconds : _statedSeconds;
+
+    /// <summary>Reads the whole body; a refusal where it is not a picture (with or without a thumbnail) within its limits.</summary>
+    /// <exception cref="InvalidDataException">The multipart frame is broken.</exception>
+    public async Task<Refusal?> ReadAsync(HttpRequest request, CancellationToken cancellation)
+    {
+        if (!MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
+            || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= BoundaryMost } boundary)
+        {
+            return Rulebook.MediaType;
+        }
+
+        var reader = new MultipartReader(boundary.Value!, request.Body);
+        for (var parts = 0; await reader.ReadNextSectionAsync(cancellation) is { } section; parts++)
+        {
+            if (parts >= PartsMost)
+            {
+                return Rulebook.Invalid;
+            }
+
+            if (await TakeAsync(section, cancellation) is { } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
+            : Clip is not null
+            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? RoomLimits.VideoSeconds : RoomLimits.ClipSeconds) ? null : Rulebook.ClipSize
+            : Picture is null ? Rulebook.Invalid : null;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var spooled in new IAsyncDisposable?[] { Picture, Thumb, Clip, File })
+        {
+            if (spooled is not null)
+            {
+                await spooled.DisposeAsync();
+            }
+        }
+    }
+
+    private async Task<Refusal?> TakeAsync(MultipartSection section, CancellationToken cancellation)
+    {
+        var name = section.GetContentDispositionHeader()?.Name.Value?.Trim('"');
+        switch (name)
+        {
+            case "picture" when Picture is null:
+                (Picture, var wrong) = await SpooledPicture.TakeAsync(spools, section.Body, PictureMost, cancellation);
+                return wrong;
+            case "thumb" when Thumb is null:
+                (Thumb, wrong) = await SpooledPicture.TakeAsync(spools, section.Body, ThumbMost, cancellation);
+                return wrong;
+            case "voice" or "video" when clips && Clip is null:
+                ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
+                (Clip, wrong) = await SpooledClip.TakeAsync(
+                    spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost, cancellation);
+                return wrong == Rulebook.ClipSize ? wrong : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
+                    : wrong;
+            case "file" when chat && File is null:
+                FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
+                File = spools.Create();
+                return FileName.Length is 0 or > ChatLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, ChatLimits.FileMost, cancellation)
+                    ? Rulebook.FileSize : null;
+            case "seconds":
+                var digits = new byte[8];
+                var length = await section.Body.ReadAtLeastAsync(digits, digits.Length, throwOnEndOfStream: false, cancellation);
+                _statedSeconds = int.TryParse(digits.AsSpan(0, length), out var seconds) ? seconds : 0;
+                return null;
+            case "width" or "height":
+                // What the file itself says is believed instead.
+                return null;
+            default:
+                return Rulebook.Invalid;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using Grains.Study;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Organisation;
+
+namespace Web.Core;
+
+/// <summary>The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.</summary>
+[Tags("Media")]
+public sealed class UploadRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/uploads/{id}", async Task<Answer<UploadProgress>> (string id, HttpContext context, ResumableUploads uploads, CancellationToken cancellation) =>
+            LessonRules.IsId(id) ? new UploadProgress(await uploads.Received(context.User.Member(), id, cancellation)) : Rulebook.Invalid);
+        api.MapPost("/uploads/{id}", Append).Takes<Stream>("application/octet-stream");
+    }
+
+    private static async Task<Answer<UploadProgress>> Append(
+        string id, long offset, HttpContext context, ResumableUploads uploads, UploadAllowance allowance, Spool spool, CancellationToken cancellation)
+    {
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+        {
+            // More than a part, so that the sender of a slightly larger one can still read the refusal.
+            size.MaxRequestBodySize = 2 * ResumableUploads.PartMost;
+        }
+
+        var member = context.User.Member();
+        using var turn = await allowance.AskAsync(member, ResumableUploads.PartMost, ownLimit: true, cancellation);
+        if ((LessonRules.IsId(id) ? turn.Refusal : Rulebook.Invalid) is { } refused)
+        {
+            return refused;
+        }
+
+        await using var part = spool.Create();
+        if (!await Spool.CopyAsync(context.Request.Body, part, ResumableUploads.PartMost, cancellation))
+        {
+            return Rulebook.TooLarge;
+        }
+
+        var (refusal, received) = await uploads.Append(member, id, offset, part, cancellation);
+        return refusal is null ? new UploadProgress(received) : refusal;
+    }
+}
+
+/// <summary>How many bytes are stored. The next part starts there.</summary>
+public sealed record UploadProgress(long Received);

@@ -1,7 +1,0 @@
-using Web.Hosting;
-using Web.Security;
-
-namespace Web.Declarations;
-
-/// <summary>Bounds what an address without a session may declare, apply for or ask about, so that nobody fills the desks or guesses receipts.</summary>
-public sealed class DeclarationThrottle(WebSettings settings) : AddressThrottle(() => settings.DeclarationsPerAddress), IFeature;

@@ -1,0 +1,74 @@
+using Grains.Dues;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Dues;
+
+/// <summary>The minutes and documents that spending rests on.</summary>
+[Tags("Funds")]
+public sealed class EvidenceRoutes : IRoutes
+{
+    private const string Bytes = "application/octet-stream";
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/nodes/{id}/funds/minutes", async (string id, Acting by, SpendingEvidence evidence) =>
+            Answers.Found(await evidence.Minutes(by, id) is { } minutes ? new CitableMinutesView(minutes) : null));
+        api.MapPost("/nodes/{id}/funds/documents", Upload).Takes<Stream>(Bytes).Creates();
+        api.MapGet("/funds/entries/{id}/document", Download).Produces<Stream>(contentType: Bytes);
+    }
+
+    private static async Task<IResult> Download(string id, Acting by, SpendingEvidence evidence, MediaStore media, HttpContext context) =>
+        await evidence.Document(by, id) is { } upload ? await MediaRoutes.Serve(upload, context, media, context.RequestAborted) : Answers.Refused(Rulebook.NotFound);
+
+    private static async Task<Answer<FundDocumentView>> Upload(
+        string id, Acting by, SpendingEvidence evidence, UploadAllowance allowance, Spool spool, MediaStore media, HttpContext context, CancellationToken cancellation)
+    {
+        if (!await evidence.MaySpend(by, id))
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+        {
+            size.MaxRequestBodySize = PictureUpload.BodyMost;
+        }
+
+        using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? MediaStore.MostBytes, ownLimit: false, cancellation);
+        if (turn.Refusal is { } full)
+        {
+            return full;
+        }
+
+        await using var file = spool.Create();
+        if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation) || await Recognise(file, by.Actor.Member) is not { } document)
+        {
+            return Rulebook.FundsDocument;
+        }
+
+        return Answers.Created(new FundDocumentView((await media.SaveAsync(document, file, cancellation)).Id));
+    }
+
+    /// <summary>By its content. A picture is shown in the browser; a PDF gets a name and is downloaded.</summary>
+    private static async Task<NewMedia?> Recognise(FileStream file, string owner)
+    {
+        var start = new byte[Math.Min(PictureHeader.Enough, file.Length)];
+        file.Position = 0;
+        await file.ReadExactlyAsync(start);
+        if (start.AsSpan().StartsWith("%PDF-"u8))
+        {
+            return new NewMedia(owner, null, MediaPurpose.Invoice, null, "application/pdf", 0, 0) { Name = "票据.pdf" };
+        }
+
+        return PictureHeader.Read(start) is { Bomb: false } it ? new NewMedia(owner, null, MediaPurpose.Invoice, null, it.ContentType, it.Width, it.Height) : null;
+    }
+}
+
+public sealed record CitableMinutesView(IReadOnlyList<CitableMinutes> Minutes);
+
+public sealed record FundDocumentView(string Id);

@@ -1,0 +1,76 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>A meeting's papers: checked by their content, and served as downloads to the people invited.</summary>
+[Tags("Plans")]
+public sealed class PaperRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/papers", async Task<Answer<MeetingPapersView>> (Entrance? entrance, MeetingPapers papers) => entrance is null
+            ? Rulebook.NotFound
+            : new MeetingPapersView(await papers.Of(entrance.Id), MeetingPapers.AskChange(entrance.Gathering, entrance.Actor) is null));
+        api.MapPost("/gatherings/{id}/papers", Upload).Takes<Stream>("application/octet-stream");
+        api.MapGet("/gatherings/{id}/papers/{file}", Download).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapDelete("/gatherings/{id}/papers/{file}", async (string file, Entrance? entrance, MeetingPapers papers) =>
+            Answers.Done(entrance is null ? Rulebook.NotFound : await papers.Remove(entrance.Actor, entrance.Gathering, file)));
+    }
+
+    private static async Task<Answer> Upload(
+        string? requestId, string? name, string? paper, Entrance? entrance, HttpContext context, MeetingPapers papers, UploadAllowance allowance, Spool spool)
+    {
+        if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
+        {
+            // More than the limit, so that the sender of a larger file can still read the refusal.
+            size.MaxRequestBodySize = 2 * PlanRules.MaxPaperBytes;
+        }
+
+        if ((entrance is null ? Rulebook.NotFound : MeetingPapers.AskChange(entrance.Gathering, entrance.Actor)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        using var turn = await allowance.AskAsync(entrance!.Actor.Member, PlanRules.MaxPaperBytes, ownLimit: false, context.RequestAborted);
+        if (turn.Refusal is { } full)
+        {
+            return full;
+        }
+
+        var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
+        if (title.Length is 0 or > ChatLimits.FileNameLength)
+        {
+            return Rulebook.PaperName;
+        }
+
+        await using var file = spool.Create();
+        if (!await Spool.CopyAsync(context.Request.Body, file, PlanRules.MaxPaperBytes, context.RequestAborted))
+        {
+            return Rulebook.PaperSize;
+        }
+
+        return Answers.Done(PaperFormat.ExtensionOf(file) is { } extension
+            ? await papers.Add(entrance.Actor, entrance.Id, requestId, paper, title + extension, file)
+            : Rulebook.PaperFormat);
+    }
+
+    private static async Task<IResult> Download(string file, Entrance? entrance, HttpContext context, MeetingPapers papers, MediaStore media, CatchUps catchUps)
+    {
+        if (entrance is null || !(await papers.Of(entrance.Id)).Any(it => it.Media == file) || await media.FindAsync(file) is not { } row)
+        {
+            return Answers.Refused(Rulebook.NotFound);
+        }
+
+        await catchUps.Opened(entrance.Id, entrance.Actor.Member, file);
+        return await MediaRoutes.Serve(row, context, media, context.RequestAborted);
+    }
+}
+
+/// <summary>Every version of every paper, and whether the caller can add or remove one.</summary>
+public sealed record MeetingPapersView(MeetingPaper[] Papers, bool CanChange);

@@ -1,0 +1,73 @@
+using System.Text.Json.Serialization;
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>A planned meeting: replies, proposals and changes.</summary>
+[Tags("Plans")]
+public sealed class PlanRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/plan", Read);
+        api.MapPost("/gatherings/{id}/reply", (ReplyRequest asked, Entrance? entrance, PlanService plans) =>
+            Reply(entrance, plans, by => asked.Coming ? new AcceptInvitation(by) : new ExcuseMember(by, by.Member, Excuse.NoReason)));
+        api.MapPost("/gatherings/{id}/excuse", (ExcuseRequest asked, Entrance? entrance, PlanService plans) =>
+            Reply(entrance, plans, by => new ExcuseMember(by, by.Member, asked.Reason ?? "")));
+        api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) => Reply(entrance, plans, static by => new AcceptInvitation(by)));
+        api.MapPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) => entrance.Run(async it => Moments.Is(asked.OpensAt)
+            ? await plans.Submit(it.Id, new Reschedule(it.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt), asked.Place))
+            : Rulebook.OpensAtPast));
+        api.MapPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
+            entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following)));
+        api.MapPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
+            entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked)));
+        api.MapPost("/gatherings/{id}/proposals", (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
+            entrance.Run(async it => MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : Rulebook.ProposalMembers));
+        api.MapPost("/gatherings/{id}/proposals/{proposal}", (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
+            entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked)));
+    }
+
+    private static async Task<Answer<MeetingPlanView>> Read(Entrance? entrance, GatheringDoor door, PlanQueries plans, AgendaProposals proposals, CancellationToken cancellation)
+    {
+        if (entrance is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var (charter, by) = (entrance.Gathering.Charter, entrance.Actor);
+        return new MeetingPlanView(
+            (await door.Briefs([entrance], cancellation))[0], charter.Place, entrance.Gathering.Terms.Proceedings.Agenda,
+            (await plans.Status(charter.Id)).CancelReason, await plans.Series(charter.Id), await proposals.Of(charter, by),
+            Invited: entrance.Place is not null, MayPropose(entrance), PlanRules.MayArrange(charter, by),
+            await plans.ReplyOf(charter.Id, by.Member), entrance.Officer ? await plans.Replies(charter, by) : null);
+    }
+
+    private static bool MayPropose(Entrance entrance) => entrance.Place is not null && Rights.IsPartyMember(entrance.Actor.Category);
+
+    private static Task<Answer> Reply(Entrance? entrance, PlanService plans, Func<Actor, RoomCommand> reply) =>
+        entrance.Run(async it => it.Place is null ? Rulebook.ExcuseNotExpected : await plans.Reply(it.Gathering.Charter, reply(it.Actor)));
+}
+
+/// <summary>参加, or 请假 without a reason.</summary>
+public sealed record ReplyRequest([property: JsonRequired] bool Coming);
+
+/// <summary>请假 for oneself, with a reason of at most 200 code points.</summary>
+public sealed record ExcuseRequest(string? Reason);
+
+/// <summary>The new start in Unix milliseconds, and the new place if it changes.</summary>
+public sealed record TimeRequest(long OpensAt, [Optional] string? Place);
+
+/// <summary>Cancels a planned meeting, and with <paramref name="Following"/> the rest of its series.</summary>
+public sealed record CancelRequest(string? Reason, [Optional] bool Following);
+
+/// <summary>The invitation to a meeting.</summary>
+/// <param name="Reply">The caller's own.</param>
+/// <param name="Replies">For officers.</param>
+public sealed record MeetingPlanView(
+    BriefView Brief, string Place, AgendaItem[] Agenda, string? CancelReason, IReadOnlyList<SeriesMeeting> Series, IReadOnlyList<AgendaProposal> Proposals,
+    bool Invited, bool CanPropose, bool CanArrange, MeetingReply? Reply, MeetingReplies? Replies);

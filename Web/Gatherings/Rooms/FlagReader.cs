@@ -1,0 +1,41 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Http;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>
+/// For officers: the one place where the text of a hidden message is still read. Whoever asks again and again tells what is
+/// known already: only a look that shows something new is one, and on record.
+/// </summary>
+public sealed class FlagReader(LogQueries log, MeetingLogs logs, Looks looks) : IFeature
+{
+    /// <param name="place">The gathering or study item.</param>
+    /// <param name="officer">Whether the reader judges there; null: for them it is not there.</param>
+    public async Task<IResult> Read(string place, Actor by, bool? officer, string? known, CancellationToken cancellation)
+    {
+        if (officer is not true)
+        {
+            return Answers.Refused(officer is null ? Rulebook.NotFound : Rulebook.OfficerOnly);
+        }
+
+        var view = new FlagsView(await log.Flags(place, by.Member, cancellation), await log.Appeals(place, by.Member, cancellation), "");
+        if (await logs.Ask(place, by.Member) is not null)
+        {
+            // Neither carries words out of a 生活会. An officer who wasn't inside goes by what the flag or the appeal itself says.
+            view = view with
+            {
+                Flags = [.. view.Flags.Select(static it => it with { Text = null, Picture = false, Clip = null })],
+                Appeals = [.. view.Appeals.Select(static it => it with { Text = "", Clip = null, Why = "" })],
+                Withheld = true,
+            };
+        }
+
+        var version = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Options)).AsSpan(0, 8));
+        return version == known ? Results.NoContent()
+            : await looks.NoteAsync(by.Member, MessageActions.ReadFlags, place, "") is { } refusal ? Answers.Refused(refusal)
+            : Answers.Ok(view with { Version = version });
+    }
+}

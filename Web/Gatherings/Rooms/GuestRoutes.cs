@@ -1,0 +1,158 @@
+using Grains.Gatherings;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Core;
+using Web.Live;
+using Web.Organisation;
+
+namespace Web.Gatherings;
+
+public sealed record GuestLinkRequest(bool Renew = false);
+
+public sealed record GuestLinkView(string Code);
+
+/// <param name="Code">From the meeting's link or the hall's screen.</param>
+public sealed record GuestEntry(string? Name, string? Code);
+
+/// <param name="Head">The head of the room that the page shows already.</param>
+public sealed record GuestFollow(long Head = 0);
+
+/// <param name="Rules">The version of the posting rules that the guest accepts with this.</param>
+public sealed record GuestWords(string? ClientId, string? Text, bool Question = false, int? Rules = null);
+
+public sealed record GuestHand(bool Up);
+
+/// <param name="Room">Absent if nothing has changed.</param>
+public sealed record GuestView(long Head, GuestRoom? Room);
+
+/// <summary>All that a guest sees. It has no ids, no roster, no polls and no files.</summary>
+/// <param name="Rules">Posting rules that the guest has yet to accept.</param>
+public sealed record GuestRoom(
+    string Topic, string Organisation, GatheringType Type, string? Item, string[] Observers, string? Speaker, bool HandUp, string? WhyMuted,
+    GuestRules? Rules, GuestLine[] Messages, GuestLine[] Questions)
+{
+    public static GuestRoom Of(GatheringCharter charter, RoomState state, Actor guest, EntranceView seat) => new(
+        charter.Topic, charter.NodeName, charter.Type,
+        state.Proceedings.Agenda.ElementAtOrDefault(state.Proceedings.Current - 1)?.Title,
+        [.. state.Proceedings.Observers.Select(static it => it.Name)],
+        state.Floor.Speaker?.Name,
+        state.Floor.Queue.Any(hand => hand.Member == guest.Member),
+        seat.WhyMuted,
+        state.Rules is { } rules && !seat.Accepted ? new GuestRules(rules.Version, rules.Text) : null,
+        [.. state.Messages.Where(static it => !it.Hidden).Select(static it => GuestLine.Of(it.Entry, null))],
+        [.. state.Questions.Where(static it => !it.Hidden && it.MergedInto is null).Select(static it => GuestLine.Of(it.Entry, it.Answer))]);
+}
+
+public sealed record GuestRules(int Version, string Text);
+
+public sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string Text, string? Answer)
+{
+    public static GuestLine Of(Entry entry, string? answer) => new(entry.Seq, entry.At, entry.AuthorName ?? "", entry.Text ?? "", answer);
+}
+
+/// <summary>A guest of the gathering in the route, known by a cookie. Null for anybody else.</summary>
+public sealed record GuestCaller(string Gathering, Actor Actor, RelayDirectory Rooms)
+{
+    public const string Cookie = "hub-guest";
+
+    public Task<RoomAnswer> Submit(Func<Actor, RoomCommand> command) => Rooms.Gate(Gathering).Submit(command(Actor));
+
+    public static async ValueTask<GuestCaller?> BindAsync(HttpContext context)
+    {
+        var (id, services) = ((string)context.Request.RouteValues["id"]!, context.RequestServices);
+        return await services.GetRequiredService<Guests>().Find(id, context.Request.Cookies[Cookie]) is { } guest
+            ? new GuestCaller(id, guest, services.GetRequiredService<RelayDirectory>())
+            : null;
+    }
+}
+
+/// <summary>Everything a guest can do. Guests stay off the live hub, whose methods all assume a member.</summary>
+[Tags("Gatherings")]
+public sealed class GuestRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/gatherings/{id}/guest-link", Link);
+        api.MapPost("/guest/{id}/enter", Enter).AllowAnonymous();
+        api.MapPost("/guest/{id}/follow", Follow).AllowAnonymous().DisableRateLimiting();
+        api.MapPost("/guest/{id}/say", Say).AllowAnonymous();
+        api.MapPost("/guest/{id}/hand", async Task<Answer> (GuestHand asked, GuestCaller? guest) => guest is null ? Rulebook.NotFound
+            : Answers.Done((await guest.Submit(by => asked.Up ? new RaiseHand(by, Order: false) : new LowerHand(by, ""))).Refusal)).AllowAnonymous();
+    }
+
+    private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest asked, Entrance? entrance, Guests guests) => entrance switch
+    {
+        null => Rulebook.NotFound,
+        { Officer: false } => Rulebook.OfficerOnly,
+        { Gathering.Charter.Guests: false } => Rulebook.NoGuests,
+        _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
+    };
+
+    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, HallCodes hall, RelayDirectory rooms)
+    {
+        if (asked.Code is not { } code || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context))))
+        {
+            return Rulebook.GuestCode;
+        }
+
+        var token = SessionToken.Create();
+        if (Guests.New(token, asked.Name) is not { } guest)
+        {
+            return Rulebook.GuestName;
+        }
+
+        if ((await rooms.Gate(id).Submit(new AdmitGuest(guest))).Refusal is { } refusal)
+        {
+            // A room that isn't open hides from people it doesn't know, but this one has shown an invitation.
+            return refusal.Rule == Rulebook.NotFound.Rule ? Rulebook.NotOpen : refusal;
+        }
+
+        var options = SessionCookie.Options(context.Request, RoomLimits.WholeDay);
+        options.Path = $"/api/guest/{id}";
+        context.Response.Cookies.Append(GuestCaller.Cookie, token, options);
+        return Answers.Done(null);
+    }
+
+    private static async Task<Answer<GuestView>> Follow(GuestFollow asked, GuestCaller? guest, HttpContext context, Throttle throttle)
+    {
+        // Counted by guest, because a whole hall may share one address.
+        if (!throttle.Allows(guest?.Actor.Member ?? Throttle.AddressOf(context)))
+        {
+            return Rulebook.TooMany;
+        }
+
+        if (guest is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var here = await guest.Submit(static by => new GuestHere(by));
+        if (here.Entrance is not { } seat || await guest.Rooms.Open(guest.Gathering) is not { Room: { Charter: { } charter } room })
+        {
+            return here.Refusal ?? Rulebook.NotOpen;
+        }
+
+        var state = room.State();
+        return new GuestView(state.Head, state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat));
+    }
+
+    private static async Task<Answer> Say(GuestWords asked, GuestCaller? guest)
+    {
+        if (guest is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        await guest.Submit(static by => new GuestHere(by));
+        if (asked.Rules is { } version)
+        {
+            await guest.Submit(by => new AcceptRules(by, version));
+        }
+
+        var (id, text) = (asked.ClientId ?? "", asked.Text ?? "");
+        return Answers.Done((await guest.Submit(by => asked.Question ? new AskQuestion(by, id, text) : new Post(by, id, text, null, null))).Refusal);
+    }
+}

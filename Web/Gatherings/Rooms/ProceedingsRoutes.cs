@@ -1,0 +1,137 @@
+using Grains.Gatherings;
+using Grains.Organisation;
+using Grains.Study;
+using Grains.Supervision;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Live;
+
+namespace Web.Gatherings;
+
+public sealed record AgendaRequest(AgendaItem[]? Items);
+
+/// <param name="Item">Its number on the agenda, from 1.</param>
+public sealed record ItemRequest(int Item);
+
+public sealed record GistRequest(int Item, string? Text);
+
+/// <param name="Member">If absent, the caller takes the chair, or there is no 记录人.</param>
+public sealed record PersonRequest(string? Member = null);
+
+public sealed record OnSiteRequest(string? Member, bool On);
+
+/// <summary>What officers need to run a meeting.</summary>
+/// <param name="Chairs">Everyone who may chair, in a meeting that votes.</param>
+/// <param name="Proof">Once it is over.</param>
+public sealed record ChairingView(NamedPerson Chair, NamedPerson[] Chairs, UnitGaps Gaps, DutyProof? Proof);
+
+/// <summary>Running a meeting: the agenda, the chair, the 记录人 and the 现场 marks.</summary>
+[Tags("Gatherings")]
+public sealed class ProceedingsRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/gatherings/{id}/chair", Chairing);
+        api.MapGet("/gatherings/{id}/gists", Gists);
+        api.MapPost("/gatherings/{id}/agenda", Agenda);
+        api.MapPost("/gatherings/{id}/chair", Chair);
+        api.MapPost("/gatherings/{id}/recorder", Recorder);
+        api.MapPost("/gatherings/{id}/gists", Gist);
+        api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, RelayDirectory rooms) =>
+            Submit(entrance, rooms, by => new GoToItem(by, asked.Item)));
+        api.MapPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, RelayDirectory rooms) =>
+            Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)));
+    }
+
+    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, DutyProofs proofs)
+    {
+        if (entrance is not { Officer: true, Gathering: { Charter: var charter, Terms: var terms } })
+        {
+            return NoOfficer(entrance);
+        }
+
+        var committee = charter.Type.Votes() ? await summoning.Committee(charter.Node) : [];
+        return new ChairingView(
+            terms.Proceedings.Chair ?? new NamedPerson(charter.Summoner, charter.SummonerName),
+            [.. committee.Where(it => RosterScope.MayChair(charter, it)).Select(NamedPerson.Of)],
+            await summoning.Gaps(charter),
+            terms.State is GatheringState.Closed or GatheringState.Signed ? await proofs.Of(entrance.Actor, charter) : null);
+    }
+
+    private static async Task<Answer<IReadOnlyList<ItemGist>>> Gists(Entrance? entrance, ProceedingsQueries proceedings) =>
+        entrance is null ? Rulebook.NotFound
+        : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor) ? Answers.Ok(await proceedings.Gists(entrance.Id))
+        : Rulebook.RecorderOnly;
+
+    private static async Task<Answer> Gist(GistRequest asked, Entrance? entrance, RelayDirectory rooms, IGrainFactory grains)
+    {
+        var answer = await Submit(entrance, rooms, by => new WriteGist(by, asked.Item, asked.Text ?? ""));
+        if (answer.Refused is null && entrance is { Gathering: { Charter: var charter, Terms.Proceedings: var proceedings } })
+        {
+            string?[] readers = [proceedings.Chair?.Member ?? charter.Summoner, proceedings.Recorder?.Member];
+            foreach (var reader in readers.OfType<string>().Except([entrance.Actor.Member]))
+            {
+                grains.Tell(reader, new Notice(NoticeKinds.Gist, entrance.Id));
+            }
+        }
+
+        return answer;
+    }
+
+    private static async Task<Answer> Agenda(AgendaRequest asked, Entrance? entrance, ProceedingsChecks checks, RelayDirectory rooms)
+    {
+        if (entrance is not { Officer: true })
+        {
+            return NoOfficer(entrance);
+        }
+
+        return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? Rulebook.Agenda
+            : await checks.MayStudy(entrance.Actor, items.Except(entrance.Gathering.Terms.Proceedings.Agenda)) ? await Submit(entrance, rooms, by => new SetAgenda(by, items))
+            : Rulebook.AgendaStudy;
+    }
+
+    private static async Task<Answer> Chair(PersonRequest asked, Entrance? entrance, IOrganisationStore organisation, RelayDirectory rooms) =>
+        entrance is not { Officer: true } ? NoOfficer(entrance)
+        : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair ? await Submit(entrance, rooms, by => new PassChair(by, chair))
+        : Rulebook.ChairNamed;
+
+    private static async Task<Answer> Recorder(PersonRequest asked, Entrance? entrance, ProceedingsChecks checks, RelayDirectory rooms)
+    {
+        if (entrance is not { Officer: true })
+        {
+            return NoOfficer(entrance);
+        }
+
+        var recorder = await checks.Recorder(entrance.Gathering.Charter, asked.Member);
+        return recorder is null && asked.Member is not null ? Rulebook.Recorder : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
+    }
+
+    private static Refusal NoOfficer(Entrance? entrance) => entrance is null ? Rulebook.NotFound : Rulebook.OfficerOnly;
+
+    private static async Task<Answer> Submit(Entrance? entrance, RelayDirectory rooms, Func<Actor, RoomCommand> command) =>
+        entrance is null ? Rulebook.NotFound : Answers.Done((await rooms.Gate(entrance.Id).Submit(command(entrance.Actor))).Refusal);
+}
+
+/// <summary>The checks of an agenda and a 记录人 that need the database, which a room doesn't read while it decides.</summary>
+public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, Readership readers) : IFeature
+{
+    /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
+    public async Task<NamedPerson?> Recorder(GatheringCharter charter, string? member) =>
+        member is not null && await organisation.Actor(member, default) is { } person
+        && (Rights.Belongs(person, charter.NodePath) || await summoning.Invites(charter, member)) ? NamedPerson.Of(person) : null;
+
+    public async Task<bool> MayStudy(Actor by, IEnumerable<AgendaItem> agenda)
+    {
+        foreach (var item in agenda.Select(static it => it.Study).OfType<string>())
+        {
+            if (!StudyRules.IsItem(item) || !await readers.MayRead(by, item))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+}

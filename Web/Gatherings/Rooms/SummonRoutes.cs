@@ -1,0 +1,149 @@
+using System.Text.RegularExpressions;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Gatherings;
+
+/// <summary>召集: the kinds on offer, who would be expected, and the summons itself.</summary>
+[Tags("Gatherings")]
+public sealed partial class SummonRoutes : IRoutes
+{
+    private const int ShortestMinutes = 5;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/nodes/{id}/meeting-kinds", Offer);
+        api.MapGet("/nodes/{id}/meeting-preview", Preview);
+        api.MapPost("/nodes/{id}/stand-ins", async (string id, NameStandIn asked, Acting by, Summoning summoning) => Answers.Done(await summoning.Name(by, id, asked)));
+        api.MapPost("/nodes/{id}/centre", async (string id, NameCentre asked, Acting by, Summoning summoning) => Answers.Done(await summoning.Name(by, id, asked)));
+        api.MapPost("/gatherings", Summon).Creates();
+    }
+
+    private static async Task<Answer<MeetingOffer>> Offer(string id, Acting by, Summoning summoning) =>
+        await summoning.Find(by, id) is not { } node ? Rulebook.NotFound
+        : Summoning.Calls(by, node.Path) ? await summoning.Offer(by, node)
+        : Rights.AskSummon(by, node.Path)!;
+
+    private static async Task<Answer<MeetingPreview>> Preview(
+        string id, string? type, Acting by, Summoning summoning, WithheldNames names, Looks looks, bool subtree = false, bool activists = false,
+        long? heldAt = null)
+    {
+        if (!Enum.TryParse<GatheringType>(type, ignoreCase: true, out var kind) || !Enum.IsDefined(kind))
+        {
+            return Rulebook.Invalid;
+        }
+
+        var node = await summoning.Find(by, id);
+        if ((node is null ? Rulebook.NotFound : await summoning.Ask(by, node, kind) ?? await looks.NoteAsync(by.Actor.Member, RosterActions.Look, id, $"{kind}")) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var charter = (summoning.Charter(by, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
+        if (heldAt is { } past && !LateEntries.IsRecent(past, charter.OpensAt))
+        {
+            return Rulebook.LateTime;
+        }
+
+        var preview = await summoning.Preview(heldAt is null ? charter : charter with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) });
+        return preview with { Names = await Shown(preview.Names, charter, by, names) };
+    }
+
+    private static async Task<IReadOnlyList<ExpectedPerson>> Shown(IReadOnlyList<ExpectedPerson> people, GatheringCharter charter, Actor by, WithheldNames names)
+    {
+        if (RosterScope.AskRoster(charter, by) is not null)
+        {
+            return [];
+        }
+
+        // Posts are public.
+        if (charter.Type.SpansUnits() || charter.Type.IsCommittee())
+        {
+            return people;
+        }
+
+        var subjects = people.Select(it => new Subject(it.Member, it.Path.StartsWith(charter.NodePath, StringComparison.Ordinal) ? it.Path : charter.NodePath));
+        var withheld = await names.AmongAsync(by, [.. subjects], default);
+        return [.. people.Where(it => !withheld.Contains(it.Member))];
+    }
+
+    private static async Task<Answer<BriefView>> Summon(
+        SummonRequest asked, Acting by, Summoning summoning, ProceedingsChecks checks, GatheringDoor door, IGrainFactory grains, TimeProvider clock)
+    {
+        var minutes = asked.Minutes ?? (int)RoomLimits.DefaultLength.TotalMinutes;
+        if (Check(asked, minutes, clock.Now()) is { Any: true } fields)
+        {
+            return fields.Refuse();
+        }
+
+        var node = await summoning.Find(by, asked.Node!);
+        var type = KindMeant(asked, node);
+        if ((node is null ? Rulebook.NotFound : await summoning.Ask(by, node, type)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var charter = Filled(summoning.Charter(by, node!, type), asked);
+        var plan = Proceedings.None with { Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!, Recorder = await checks.Recorder(charter, asked.Recorder) };
+        var wrong = new Fields()
+            .Check("agenda", await checks.MayStudy(by, plan.Agenda), Rulebook.AgendaStudy)
+            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, Rulebook.Recorder);
+        if (wrong.Any)
+        {
+            return wrong.Refuse();
+        }
+
+        if (await summoning.AskTwin(charter) is { } twin)
+        {
+            return twin;
+        }
+
+        var answer = await grains.GetGrain<IGatheringGrain>(charter.Id).Summon(by, charter, TimeSpan.FromMinutes(minutes), plan);
+        return answer is { Refusal: null, Gathering: { } brief }
+            ? Answers.Created(BriefView.Of(brief.Charter, brief.Terms, brief.Counts, await door.OfCaller(brief.Charter, by)))
+            : answer.Refusal ?? Rulebook.Unavailable;
+    }
+
+    // Programs from before there were agendas say democraticLife for the 生活会 of a whole branch.
+    private static GatheringType KindMeant(SummonRequest asked, NodeRow? node) =>
+        asked is { Type: GatheringType.DemocraticLife, Agenda: null }
+        && node?.Kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group
+            ? GatheringType.OrganisationalLife
+            : asked.Type!.Value;
+
+    private static GatheringCharter Filled(GatheringCharter blank, SummonRequest asked) => blank with
+    {
+        Id = asked.Id!,
+        Topic = PlainText.Clean(asked.Topic),
+        Place = PlainText.Clean(asked.Place),
+        OpensAt = asked.OpensAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : blank.OpensAt,
+        Subtree = asked.Subtree,
+        Activists = asked.Activists,
+        Guests = asked.Guests,
+        Sms = asked.Sms,
+        Emergency = asked.Emergency,
+        Trial = asked.Trial == true,
+    };
+
+    private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) => new Fields()
+        .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), Rulebook.GatheringId)
+        .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
+        .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
+        .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
+        .Check("topic", PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints, Rulebook.TopicMissing)
+        .Check("place", PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints, Rulebook.MeetingPlace)
+        .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, Rulebook.Agenda)
+        .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, Rulebook.KindGuests)
+        .Check("minutes", minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
+            Rulebook.LengthOutOfRange)
+        // The grain decides how far in the past it may be.
+        .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), Rulebook.OpensAtPast);
+
+    [GeneratedRegex("^g-[A-Za-z0-9_-]{22}$", RegexOptions.CultureInvariant)]
+    private static partial Regex GatheringId();
+}

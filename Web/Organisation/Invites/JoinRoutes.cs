@@ -1,0 +1,89 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>For somebody who has scanned a slip or a group's code, and has no session yet.</summary>
+[Tags("Invites")]
+public sealed class JoinRoutes : IRoutes
+{
+    private const int TicketLeast = 22, TicketMost = 64;
+    private const int NameMost = 60;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/join/slip", Slip).AllowAnonymous();
+        api.MapPost("/join/slip/accept", Accept).AllowAnonymous();
+        api.MapPost("/join/group", Group).AllowAnonymous();
+        api.MapPost("/join/claim", Claim).AllowAnonymous();
+        api.MapPost("/join/claim/status", Status).AllowAnonymous();
+        api.MapPost("/join/claim/enter", Enter).AllowAnonymous();
+    }
+
+    private static async Task<Answer<InvitedView>> Slip(InvitationRequest asked, Slips slips, InvitationQueries queries) =>
+        await slips.Find(asked.Code ?? "") is { } holder
+            ? new InvitedView(holder.Member.Name, holder.Branch, await queries.HasOwnPhone(holder.Member.Member))
+            : Rulebook.InvitationSlip;
+
+    private static async Task<Answer<MeView>> Accept(
+        AcceptSlipRequest asked, HttpContext context, Slips slips, MemberQueries members, FirstPasswords passwords, SignInDesk desk,
+        MeReader me, CancellationToken cancellation)
+    {
+        if (await slips.Find(asked.Code ?? "") is not { Member.Member: var member } holder)
+        {
+            return Rulebook.InvitationSlip;
+        }
+
+        var profile = await members.Profile(member, cancellation);
+        var (refused, hash) = await passwords.HashAsync(context, asked.Password, (policy, password) => policy.Advise(password, profile));
+        return refused is not null ? refused
+            : await slips.Accept(holder, hash) is { } refusal ? refusal
+            : await me.AnswerAsync(await desk.AdmitAsync(context, member, hash, asked.Device), cancellation);
+    }
+
+    private static async Task<Answer<InvitingView>> Group(InvitationRequest asked, GroupCodes codes) =>
+        await codes.Find(asked.Code) is { } node ? new InvitingView(node.Name) : Rulebook.InvitationGroup;
+
+    private static async Task<Answer<OwnClaim>> Claim(
+        ClaimRequest asked, HttpContext context, GroupCodes codes, Claims claims, FirstPasswords passwords)
+    {
+        if (await codes.Find(asked.Code) is not { } node)
+        {
+            return Rulebook.InvitationGroup;
+        }
+
+        if (asked.Ticket is not { Length: >= TicketLeast and <= TicketMost } ticket)
+        {
+            return Rulebook.Invalid;
+        }
+
+        if (RosterWords.ToName(PlainText.Clean(asked.Name)) is not { Length: > 0 and <= NameMost } name)
+        {
+            return Rulebook.InvitationName;
+        }
+
+        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        {
+            return Rulebook.PhoneShape;
+        }
+
+        // Judged by what was typed: advice that came from the roster would tell who is on it.
+        var (refused, hash) =
+            await passwords.HashAsync(context, asked.Password, (policy, password) => policy.AdviseStranger(password, name, phone));
+        return refused is not null ? refused
+            : await claims.Make(node, ticket, name, phone, hash) is { } refusal ? refusal
+            : Answers.Found(await claims.Find(ticket));
+    }
+
+    private static async Task<Answer<OwnClaim>> Status(TicketRequest asked, Claims claims) =>
+        Answers.Found(await claims.Find(asked.Ticket ?? ""));
+
+    private static async Task<Answer<MeView>> Enter(
+        TicketRequest asked, HttpContext context, Claims claims, SignInDesk desk, MeReader me, CancellationToken cancellation) =>
+        await claims.Spend(asked.Ticket ?? "") is { } opened
+            ? await me.AnswerAsync(await desk.AdmitAsync(context, opened.Member, opened.Hash, asked.Device), cancellation)
+            : Rulebook.NotFound;
+}

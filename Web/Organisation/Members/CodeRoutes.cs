@@ -1,0 +1,40 @@
+using Grains.Organisation;
+using Grains.Registry;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>A forgotten password: whoever keeps the member's file gives a new sign-in code, which takes the password's place.</summary>
+[Tags("Members")]
+public sealed class CodeRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);
+
+    private static async Task<Answer<CodeView>> Give(
+        string id, Acting by, IOrganisationStore organisation, Letters letters, SessionEnds ends, CancellationToken cancellation)
+    {
+        if (await organisation.Actor(id, cancellation) is not { } member)
+        {
+            return Answers.Refused(Rulebook.NotFound);
+        }
+
+        if (AccountRules.AskCode(by, member) is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        var code = InitialCode.Create();
+        await ends.ResetAsync(member.Member, InitialCode.Hash(code), by.Actor.Member);
+        return Answers.Ok(new CodeView(code, await letters.NewNumber(id)));
+    }
+}
+
+/// <summary>The code, shown this once: the hub keeps only its hash.</summary>
+/// <param name="Number">Only for a newcomer from another installation who got a new number here.</param>
+public sealed record CodeView(string Code, string? Number)
+{
+    public override string ToString() => nameof(CodeView);
+}

@@ -1,0 +1,51 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Live;
+
+namespace Web.Organisation;
+
+/// <summary>What the member's own devices share: drafts, what is muted, what was seen. It is on no record and nobody else can ask for it.</summary>
+[Tags("Members")]
+public sealed class OwnStateRoutes : IRoutes
+{
+    /// <summary>More entries than a ledger will ever have.</summary>
+    internal const int PointsMost = 10_000_000;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/me/own", async (HttpContext context, IGrainFactory grains) => Answers.Ok(OwnStateView.Of(await Of(context, grains).Read())));
+        api.MapPost("/me/own/drafts", async Task<Answer> (OwnDraftRequest asked, HttpContext context, IGrainFactory grains) =>
+            Shape.Id(asked.Place) ? Answers.Done(await Of(context, grains).Draft(asked.Place, Shape.Short(asked.Text))) : Rulebook.Invalid);
+        api.MapPost("/me/own/muted", async Task<Answer> (OwnMuteRequest asked, HttpContext context, IGrainFactory grains) =>
+            Shape.Id(asked.Place) && asked.Muted is { } muted ? Answers.Done(await Of(context, grains).Mute(asked.Place, muted)) : Rulebook.Invalid);
+        api.MapPost("/me/own/read", async Task<Answer> (OwnReadRequest asked, HttpContext context, IGrainFactory grains) =>
+            Shape.Id(asked.Place) && asked.Seq >= 0 ? Answers.Done(await Of(context, grains).Mark(asked.Place, asked.Seq)) : Rulebook.Invalid);
+        // What is seen only grows, so a position that can never be reached would stay for good.
+        api.MapPost("/me/own/seen", async Task<Answer> (OwnSeenRequest asked, HttpContext context, IGrainFactory grains) =>
+            asked.Points is >= 0 and <= PointsMost ? Answers.Done(await Of(context, grains).See(asked.Points)) : Rulebook.Invalid);
+    }
+
+    private static IOwnStateGrain Of(HttpContext context, IGrainFactory grains) => grains.Known<IOwnStateGrain>(context.User.Member());
+}
+
+/// <param name="Points">The last entry of the ledger that was shown.</param>
+public sealed record OwnStateView(OwnDraftView[] Drafts, string[] Muted, long Points)
+{
+    internal static OwnStateView Of(OwnState it) =>
+        // Older hubs took any position; one beyond all would keep the member's devices out.
+        new([.. it.Drafts.Select(static draft => new OwnDraftView(draft.Place, draft.Text))], it.Muted, Math.Min(it.Points, OwnStateRoutes.PointsMost));
+}
+
+public sealed record OwnDraftView(string Place, string Text);
+
+public sealed record OwnDraftRequest(string? Place, string? Text);
+
+public sealed record OwnMuteRequest(string? Place, bool? Muted);
+
+/// <summary>The last message of a chat that the device has shown.</summary>
+public sealed record OwnReadRequest(string? Place, long Seq);
+
+public sealed record OwnSeenRequest(long Points);

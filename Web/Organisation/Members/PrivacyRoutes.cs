@@ -1,0 +1,64 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
+using Web.Core;
+using Web.Live;
+
+namespace Web.Organisation;
+
+/// <summary>Who may see a member's membership: the member's own choice.</summary>
+[Tags("Members")]
+public sealed class PrivacyRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/me/privacy", Read);
+        api.MapPost("/me/privacy", async (SetPrivacy asked, HttpContext context, PrivacyService privacy) =>
+            Answers.Done(await privacy.Set(context.User.Member(), asked)));
+        api.MapGet("/nodes/{id}/members", Members);
+    }
+
+    private static async Task<Answer<PrivacyView>> Read(HttpContext context, PrivacyService privacy, CancellationToken cancellation)
+    {
+        var settings = await privacy.OfAsync(context.User.Member(), cancellation);
+        return Answers.Ok(new PrivacyView(settings.Audience, settings.Conflicts));
+    }
+
+    /// <summary>
+    /// The node's people by name: for its members those who let themselves be seen, for those who keep its files the
+    /// whole subtree, on record.
+    /// </summary>
+    private static async Task<Answer<MemberPageView>> Members(
+        string id, HttpContext context, NodeDoor door, MemberQueries members, WithheldNames names, Looks looks, string? q, string? after,
+        bool? sharedPhone, bool? notJoined, CancellationToken cancellation)
+    {
+        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var files = Rights.AskPersonnel(place.Actor, place.Node.Path) is null;
+        if (files && await looks.NoteAsync(place.Actor.Member, MemberActions.Look, id, "names") is { } refusal)
+        {
+            return refusal;
+        }
+
+        var rows = !files ? await members.OfNode(id, Shape.Short(q), after, Paging.Default, cancellation)
+            : notJoined == true
+                ? await members.NotJoined(place.Node.Path, sharedPhone == true, Shape.Short(q), after, Paging.Default, cancellation)
+            : sharedPhone == true ? await members.SharingPhones(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation)
+            : await members.OfSubtree(place.Node.Path, Shape.Short(q), after, Paging.Default, cancellation);
+        var withheld = await names.AmongAsync(place.Actor, [.. rows.Select(static row => new Subject(row.Member, row.Path))], cancellation);
+        return new MemberPageView(
+            [.. rows.Where(row => !withheld.Contains(row.Member)).Select(row => files ? row : row with { Category = null, Relation = null })],
+            rows.Count == Paging.Default ? rows[^1].Member : null);
+    }
+}
+
+/// <summary>A page of names; <paramref name="Next"/> is the <c>after</c> of the next page, absent at the end.</summary>
+public sealed record MemberPageView(MemberLine[] Lines, string? Next);
+
+/// <summary>What the member has chosen.</summary>
+public sealed record PrivacyView(Audience Audience, string[] Conflicts);

@@ -1,0 +1,28 @@
+using Microsoft.AspNetCore.Http;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>
+/// Judges and hashes the password of somebody who has no session yet. That takes the processor, so it is bounded like a sign-in.
+/// </summary>
+public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, SignInThrottle throttle) : IFeature
+{
+    /// <summary>The hash, or why there is none.</summary>
+    /// <param name="advise">Asks the policy about the password, with what is known of its owner.</param>
+    public async Task<(Refused? Refused, string Hash)> HashAsync(
+        HttpContext context, string? password, Func<PasswordPolicy, string, Refusal?> advise)
+    {
+        var address = Throttle.AddressOf(context);
+        using var place = throttle.Place(address);
+        if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
+        {
+            return (Answers.Refused(Rulebook.SignInTooMany, wait), "");
+        }
+
+        using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
+        return !turn.IsAcquired ? (Answers.Refused(Rulebook.Busy), "")
+            : advise(policy, password ?? "") is { } advice ? (Answers.Refused(Rulebook.PasswordWeak, "password", advice), "")
+            : (null, passwords.Hash(password!));
+    }
+}

@@ -1,0 +1,66 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Setting a new password. The current one is asked for again, and guessing it is slowed down as at sign-in.</summary>
+[Tags("SignIn")]
+public sealed class PasswordRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapPost("/password", Change).RequireAuthorization(Caller.EvenMustChange);
+
+    private static async Task<Answer> Change(
+        PasswordRequest asked,
+        HttpContext context,
+        MemberQueries members,
+        AccountService accounts,
+        Passwords passwords,
+        PasswordPolicy policy,
+        SignInThrottle throttle,
+        SessionEnds ends,
+        SignInDesk desk,
+        CancellationToken cancellation)
+    {
+        var (member, session, current) = (context.User.Member(), context.User.Session(), asked.Current ?? "");
+        if (asked.Next is not { Length: > 0 } next || current.Length > PasswordPolicy.Longest * 2 || (current.Length == 0 && !await accounts.MaySetFirstPassword(session, cancellation)))
+        {
+            return Answers.Refused(Rulebook.Invalid);
+        }
+
+        var hash = (await accounts.Load(member, cancellation))?.Hash ?? "";
+        if (current.Length > 0 && await desk.RecheckAsync(context, hash, current, cancellation) is { } refused)
+        {
+            return refused;
+        }
+
+        // Judging and hashing a password take the processor, too.
+        using var turn = await throttle.TurnAsync(known: true, cancellation);
+        if (!turn.IsAcquired)
+        {
+            return Answers.Refused(Rulebook.Busy);
+        }
+
+        if (next == current)
+        {
+            return Answers.Refused(Rulebook.PasswordWeak, "next", Rulebook.PasswordSame);
+        }
+
+        if (policy.Advise(next, await members.Profile(member, cancellation)) is { } advice)
+        {
+            return Answers.Refused(Rulebook.PasswordWeak, "next", advice);
+        }
+
+        var chosen = passwords.Hash(next);
+        if (await ends.ChangeAsync(member, hash, chosen, session) is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        KnownDevice.Write(context, chosen);
+        return Answers.Done(null);
+    }
+}

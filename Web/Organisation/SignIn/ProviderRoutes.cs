@@ -1,0 +1,104 @@
+using System.Security.Cryptography;
+using Grains.Notifications;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>
+/// Signing in through the company: one tap on a message, or a button on the sign-in page, and the provider says who it is.
+/// Whom the hub cannot find by that signs in once with the password and may link the two.
+/// </summary>
+[Tags("SignIn")]
+public sealed class ProviderRoutes : IRoutes
+{
+    private const string StateCookie = "hub-outside-state";
+    private const int StateLength = 32;
+    private const int VerifierLength = 64;
+    private const int CodeMost = 4_096;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/sign-in/providers", static (IEnumerable<IProvider> providers, HttpRequest request) => Answers.Ok((ProviderView[])
+        [
+            .. providers.Where(static it => it.IsOn).OrderBy(static it => it.Provider)
+                .Select(it => new ProviderView(it.Provider, it.Title, it.Entrance, it.IsOwnApp(request.Headers.UserAgent.ToString()))),
+        ])).AllowAnonymous();
+        foreach (var provider in api.ServiceProvider.GetServices<IProvider>())
+        {
+            var path = provider.Entrance["/api".Length..];
+            // A whole office taps within a minute, from one address.
+            api.MapGet(path, (string? to, bool? scan, HttpContext context) => Begin(to, scan == true, context, provider))
+                .AllowAnonymous().DisableRateLimiting().ExcludeFromDescription();
+            // 钉钉 calls the code by another name.
+            api.MapGet(path + "/back", (
+                    string? code, string? authCode, string? state, HttpContext context, Identities identities, IdentityCookie waiting, SignInDesk desk,
+                    SessionCache open, CancellationToken cancellation) =>
+                Back(authCode ?? code, state, context, provider, identities, waiting, desk, open, cancellation)).AllowAnonymous().ExcludeFromDescription();
+        }
+    }
+
+    /// <param name="scan">The member pressed the button. A link that was only opened in some browser shows no QR code.</param>
+    private static async Task<IResult> Begin(string? to, bool scan, HttpContext context, IProvider provider)
+    {
+        var (place, browser) = (OwnPath(to), context.Request.Headers.UserAgent.ToString());
+        var inApp = provider.IsOwnApp(browser) || (!scan && (provider as Messenger)?.Holds(browser) != false);
+        if (!provider.IsOn || !(inApp || scan))
+        {
+            return Results.Redirect(place);
+        }
+
+        var (state, verifier) = (RandomNumberGenerator.GetHexString(StateLength, lowercase: true), RandomNumberGenerator.GetHexString(VerifierLength));
+        IdentityCookie.Write(context, StateCookie, state + verifier + place);
+        return await provider.Ask(state, verifier, inApp) is { } page ? Results.Redirect(page.AbsoluteUri) : Page($"/sign-in?failed={provider.Provider}&", place);
+    }
+
+    private static async Task<IResult> Back(
+        string? code, string? state, HttpContext context, IProvider provider, Identities identities, IdentityCookie waiting, SignInDesk desk, SessionCache open,
+        CancellationToken cancellation)
+    {
+        // Another page cannot bring a browser in as somebody else: the state is that of this browser.
+        if (!provider.IsOn || context.Request.Cookies[StateCookie] is not { Length: > StateLength + VerifierLength } kept || kept[..StateLength] != state)
+        {
+            return Results.Redirect("/");
+        }
+
+        var place = OwnPath(kept[(StateLength + VerifierLength)..]);
+        context.Response.Cookies.Delete(StateCookie, IdentityCookie.Options(context));
+        if (code is not { Length: > 0 and <= CodeMost } || await provider.Who(code, kept.Substring(StateLength, VerifierLength)) is not { } person)
+        {
+            return Page($"/sign-in?failed={provider.Provider}&", place);
+        }
+
+        if (await identities.Owner(provider.Provider, person, cancellation) is not var (member, isNew))
+        {
+            waiting.Keep(context, provider, person.Subject);
+            return Page($"/sign-in?from={provider.Provider}&", place);
+        }
+
+        // Each new session may end the oldest of their others: a tap goes on with the one that this browser has.
+        if (SessionCookie.ReadBack(context.Request) is { } id && (await open.FindAsync(id, cancellation))?.Member == member)
+        {
+            return Results.Redirect(place);
+        }
+
+        var refusal = (await desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)).Refusal;
+        return refusal is null ? Results.Redirect(place)
+            : Page(refusal == Rulebook.SignInSecondStep ? "/second-step?" : $"/sign-in?failed={provider.Provider}&", place);
+    }
+
+    /// <summary>Only a path of the hub, whoever wrote the link. A header takes ASCII alone.</summary>
+    private static string OwnPath(string? to) => to is ['/', not ('/' or '\\'), ..] && !to.Any(char.IsControl)
+        ? string.Concat(to.EnumerateRunes().Select(static rune => rune.IsAscii ? $"{rune}" : Uri.EscapeDataString($"{rune}"))) : "/";
+
+    private static IResult Page(string page, string place) => Results.Redirect($"{page}to={Uri.EscapeDataString(place)}");
+}
+
+/// <summary>A company's sign-in that is connected.</summary>
+/// <param name="Entrance">Where the browser goes to use it.</param>
+/// <param name="IsOwnApp">The caller is the web view of its app, where the sign-in needs no typing.</param>
+public sealed record ProviderView(Provider Provider, string Title, string Entrance, bool IsOwnApp);

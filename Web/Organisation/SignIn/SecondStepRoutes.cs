@@ -1,0 +1,60 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>The second step of a sign-in: a code from the app, a passkey or a recovery code.</summary>
+[Tags("SignIn")]
+public sealed class SecondStepRoutes : IRoutes
+{
+    private const int AppDigits = 6;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/sign-in/second-step", Ways).AllowAnonymous();
+        api.MapPost("/sign-in/second-step", Take).AllowAnonymous();
+    }
+
+    private static async Task<Answer<SecondStepView>> Ways(HttpContext context, SignInDesk desk, SecondFactors factors)
+    {
+        if (await desk.WaitingAsync(context) is not var (id, entrant))
+        {
+            return Rulebook.SignInAgain;
+        }
+
+        var held = await factors.Of(entrant.Member);
+        return new SecondStepView(held.HasApp, new Passkeys(context.Request, entrant.Member).Ask(id, held.Passkeys));
+    }
+
+    private static async Task<Answer<MeView>> Take(
+        SecondStepRequest asked, HttpContext context, SignInDesk desk, SecondFactors factors, MeReader me, CancellationToken cancellation)
+    {
+        if (await desk.WaitingAsync(context) is not var (id, entrant))
+        {
+            return Rulebook.SignInAgain;
+        }
+
+        var (member, code) = (entrant.Member, asked.Code ?? "");
+        var (refusal, wait) = asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : Rulebook.FactorPasskey, null)
+            : code.Count(char.IsLetterOrDigit) <= AppDigits ? await factors.TryApp(member, code)
+            : (await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code)) ? null : Rulebook.FactorWrong, (TimeSpan?)null);
+        return await me.AnswerAsync(refusal is null ? await desk.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait), cancellation);
+
+        async Task<bool> SignsAsync(string answer) =>
+            await new Passkeys(context.Request, member).Check(id, answer, (await factors.Of(member)).Passkeys) is var (key, counter) && await factors.Count(key, counter);
+    }
+}
+
+/// <summary>What the member can take the second step with, besides a recovery code.</summary>
+/// <param name="Passkey">WebAuthn's request options as JSON; absent where the member has no passkey for this host.</param>
+public sealed record SecondStepView(bool HasApp, string? Passkey);
+
+/// <param name="Code">From the app, or a recovery code.</param>
+/// <param name="Passkey">WebAuthn's answer as JSON.</param>
+public sealed record SecondStepRequest([Optional] string? Code, [Optional] string? Passkey)
+{
+    public override string ToString() => nameof(SecondStepRequest);
+}

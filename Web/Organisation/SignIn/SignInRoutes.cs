@@ -1,0 +1,68 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Live;
+
+namespace Web.Organisation;
+
+/// <summary>Signing in and out.</summary>
+[Tags("SignIn")]
+public sealed class SignInRoutes : IRoutes
+{
+    private const int DeviceCodePoints = 60;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/sign-in", SignIn).AllowAnonymous();
+        api.MapPost("/sign-out", SignOut).RequireAuthorization(Caller.EvenMustChange);
+    }
+
+    private static async Task<Answer<MeView>> SignIn(
+        SignInRequest asked, HttpContext context, SignInDesk desk, MeReader me, LiveMeter meter, CancellationToken cancellation)
+    {
+        if (asked.Password is not { Length: > 0 and <= PasswordPolicy.Longest * 2 } password)
+        {
+            return Answers.Refused(Rulebook.Invalid);
+        }
+
+        var number = RosterWords.ToTypedPhone(asked.Number);
+        if (number is null && RegistrationNumber.Parse(asked.Number, out number) is { } malformed)
+        {
+            return Answers.Refused(malformed == Rulebook.NumberShape ? Rulebook.SignInShape : malformed);
+        }
+
+        var device = DeviceName(asked.Device, context.Request);
+        var outcome = await desk.TryAsync(context, number, password, device, asked.Phone, cancellation);
+        meter.SignIn(outcome.Refusal?.Rule ?? "ok");
+        return await me.AnswerAsync(outcome, cancellation);
+    }
+
+    private static async Task<Answer> SignOut(
+        HttpContext context, SignOutRequest? asked, SessionEnds ends, CancellationToken cancellation)
+    {
+        var member = context.User.Member();
+        await ends.EndAsync(member, asked?.Everywhere == true ? null : context.User.Session());
+        SessionCookie.Clear(context);
+        return Answers.Done(null);
+    }
+
+    internal static string DeviceName(string? told, HttpRequest request)
+    {
+        var name = PlainText.Clean(told is { Length: > 0 } ? told : Guess(request.Headers.UserAgent.ToString()));
+        return string.Concat(name.EnumerateRunes().Take(DeviceCodePoints));
+    }
+
+    private static string Guess(string agent) => agent switch
+    {
+        _ when agent.Contains("MicroMessenger", StringComparison.Ordinal) => "WeChat",
+        _ when agent.Contains("iPhone", StringComparison.Ordinal) => "iPhone",
+        _ when agent.Contains("iPad", StringComparison.Ordinal) => "iPad",
+        _ when agent.Contains("Android", StringComparison.Ordinal) => "Android",
+        _ when agent.Contains("Windows", StringComparison.Ordinal) => "Windows",
+        _ when agent.Contains("Mac OS", StringComparison.Ordinal) => "Mac",
+        _ when agent.Contains("Linux", StringComparison.Ordinal) => "Linux",
+        _ => "",
+    };
+}

@@ -1,0 +1,144 @@
+using System.Threading.RateLimiting;
+using Web.Hosting;
+
+namespace Web.Organisation;
+
+/// <summary>
+/// Slows guessing down and locks nobody out. Wrong passwords count for one number and where they come from: a device that
+/// the member has used before, else an address. So whoever guesses makes only themselves wait. A number that nobody has
+/// is counted alike. Besides, attempts are bounded by address, and so is how many passwords are verified at once, which
+/// leaves the processor to the rooms: an address has few places in that queue, and known devices have a queue of their own. State is this node's own and goes with it.
+/// </summary>
+public sealed class SignInThrottle : IDisposable
+{
+    /// <summary>Wrong passwords in a row before the first wait.</summary>
+    public const int Free = 5;
+    /// <summary>Doubles with each further one, up to <see cref="WaitMost"/>.</summary>
+    private static readonly TimeSpan WaitFirst = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan WaitMost = TimeSpan.FromMinutes(1);
+    /// <summary>After so long without an attempt the count begins anew.</summary>
+    private static readonly TimeSpan Memory = TimeSpan.FromHours(1);
+    /// <summary>Past so many counts the oldest tenth is forgotten.</summary>
+    private const int CountsMost = 100_000;
+
+    /// <summary>Verifications waiting for a processor; beyond it the hub says it is busy.</summary>
+    private const int WaitingMost = 512;
+    /// <summary>Attempts that one device or address may have under way at once.</summary>
+    public const int PlacesMost = 8;
+    /// <summary>By then some of them are decided.</summary>
+    public static readonly TimeSpan PlaceWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
+    private const int Segments = 6;
+
+    private readonly TimeProvider _clock;
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, Attempts> _counts = new(StringComparer.Ordinal);
+    private readonly PartitionedRateLimiter<string> _addresses;
+    private readonly PartitionedRateLimiter<string> _places;
+    private readonly ConcurrencyLimiter _strangers = Queue();
+    private readonly ConcurrencyLimiter _known = Queue();
+
+    public SignInThrottle(WebSettings settings, TimeProvider clock)
+    {
+        _clock = clock;
+        _addresses = PerMinute(settings.SignInsPerAddress);
+        _places = PartitionedRateLimiter.Create<string, string>(source => settings.SignInsPerAddress <= 0
+            ? RateLimitPartition.GetNoLimiter("")
+            : RateLimitPartition.GetConcurrencyLimiter(source, static _ => new ConcurrencyLimiterOptions { PermitLimit = PlacesMost }));
+    }
+
+    /// <summary>Counts one attempt from an address, whatever the number; answers how long to wait where there were too many.</summary>
+    public TimeSpan? Count(string address)
+    {
+        using var lease = _addresses.AttemptAcquire(address);
+        return lease.IsAcquired ? null : lease.TryGetMetadata(MetadataName.RetryAfter, out var wait) ? wait : Window / Segments;
+    }
+
+    /// <summary>
+    /// Counts an attempt as a wrong one until <see cref="Right"/> takes it back, so that many at once are no way round.
+    /// Answers how long to wait where it is too early; then nothing was counted.
+    /// </summary>
+    /// <param name="number">Whose password is tried: a number, or a member.</param>
+    /// <param name="source">The device or the address.</param>
+    /// <param name="hash">What is stored: with a new password or code the count begins anew, whichever process set it.</param>
+    public TimeSpan? Try(string number, string source, string hash)
+    {
+        var (key, now) = ($"{number}|{source}", _clock.GetUtcNow());
+        lock (_gate)
+        {
+            if (!_counts.TryGetValue(key, out var before) || before.Hash != hash || now - before.At > Memory)
+            {
+                before = new Attempts(0, now, now, hash);
+            }
+
+            if (before.Next > now)
+            {
+                return before.Next - now;
+            }
+
+            var count = before.Count + 1;
+            _counts[key] = new Attempts(count, now, count < Free ? now : now + Wait(count - Free), hash);
+            Trim();
+            return null;
+        }
+    }
+
+    /// <summary>The password was right: the count is forgotten.</summary>
+    public void Right(string number, string source)
+    {
+        lock (_gate)
+        {
+            _counts.Remove($"{number}|{source}");
+        }
+    }
+
+    /// <summary>A place for one attempt of a device or address until it is decided; the lease is not acquired where all are taken.</summary>
+    public RateLimitLease Place(string source) => _places.AttemptAcquire(source);
+
+    /// <summary>Waits for a turn to verify a password; the lease is not acquired where too many wait.</summary>
+    /// <param name="known">From a device that the member has used: it waits behind no stranger.</param>
+    public ValueTask<RateLimitLease> TurnAsync(bool known, CancellationToken cancellation) =>
+        (known ? _known : _strangers).AcquireAsync(1, cancellation);
+
+    public void Dispose()
+    {
+        _addresses.Dispose();
+        _places.Dispose();
+        _strangers.Dispose();
+        _known.Dispose();
+    }
+
+    private static ConcurrencyLimiter Queue() => new(new ConcurrencyLimiterOptions
+    {
+        PermitLimit = Math.Max(1, Environment.ProcessorCount / 2),
+        QueueLimit = WaitingMost,
+        QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
+    });
+
+    private static TimeSpan Wait(int doublings) =>
+        TimeSpan.FromTicks(Math.Min(WaitMost.Ticks, WaitFirst.Ticks << Math.Min(doublings, 10)));
+
+    private void Trim()
+    {
+        if (_counts.Count > CountsMost)
+        {
+            foreach (var key in _counts.OrderBy(static count => count.Value.At).Take(CountsMost / 10).Select(static count => count.Key).ToArray())
+            {
+                _counts.Remove(key);
+            }
+        }
+    }
+
+    private static PartitionedRateLimiter<string> PerMinute(int permits) => PartitionedRateLimiter.Create<string, string>(key =>
+        permits <= 0
+            ? RateLimitPartition.GetNoLimiter("")
+            : RateLimitPartition.GetSlidingWindowLimiter(key, _ => new SlidingWindowRateLimiterOptions
+            {
+                PermitLimit = permits,
+                Window = Window,
+                SegmentsPerWindow = Segments,
+                QueueLimit = 0,
+            }));
+
+    private readonly record struct Attempts(int Count, DateTimeOffset At, DateTimeOffset Next, string Hash);
+}

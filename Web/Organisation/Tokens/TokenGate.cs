@@ -1,0 +1,42 @@
+using System.Security.Claims;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are dropped.</summary>
+public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
+{
+    private const string Bearer = "Bearer ";
+
+    public static bool HasToken(HttpRequest request) => request.Headers.Authorization is [{ } header, ..] && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase);
+
+    // The collector of /metrics has a bearer token of its own, which that route checks.
+    public Task InvokeAsync(HttpContext context)
+    {
+        if (!HasToken(context.Request))
+        {
+            return next(context);
+        }
+
+        context.Request.Headers.Cookie = default;
+        return context.Request.Path.StartsWithSegments("/api") ? AdmitAsync(context) : next(context);
+    }
+
+    private async Task AdmitAsync(HttpContext context)
+    {
+        var token = await tokens.Use(context.Request.Headers.Authorization[0]![Bearer.Length..].Trim(), context.RequestAborted);
+        var route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
+        if (token is null || !TokenDoors.All.TryGetValue(route, out var scope) || !token.Scopes.Contains(scope) || (token.Member is null && route != TokenDoors.ChatPost))
+        {
+            await Answers.Write(context, token is null ? Rulebook.TokenUnknown : Rulebook.TokenScope);
+            return;
+        }
+
+        context.Features.Set(token);
+        context.User = new ClaimsPrincipal(new ClaimsIdentity([new(Caller.MemberClaim, token.Member ?? token.Id), new(Caller.SessionClaim, token.Id)], "token"));
+        await next(context);
+    }
+}

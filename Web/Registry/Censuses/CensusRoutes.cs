@@ -1,0 +1,137 @@
+using System.Globalization;
+using Grains.Registry;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage.Queries;
+using Web.Core;
+using Web.Live;
+using Web.Organisation;
+
+namespace Web.Registry;
+
+/// <summary>Censuses: opened, filled in and decided on by officers, answered by each member for themselves.</summary>
+[Tags("Censuses")]
+public sealed class CensusRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/censuses", async (HttpContext context, CensusService censuses, CancellationToken cancellation) =>
+            Answers.Ok(await censuses.Own(context.User.Member(), cancellation)));
+        api.MapPost("/censuses", Open).Creates();
+        api.MapGet("/nodes/{id}/censuses", OfNode);
+        api.MapGet("/censuses/{id}", Read);
+        api.MapGet("/censuses/{id}/lines", Lines);
+        api.MapPost("/censuses/{id}/answer", Answer);
+        api.MapPost("/censuses/{id}/close", Close);
+        api.MapPost("/censuses/{id}/apply", Apply);
+    }
+
+    private static async Task<Answer<IReadOnlyList<Census>>> OfNode(
+        string id, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
+        await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
+        : Rulebook.OfficerOnly;
+
+    private static async Task<Answer<Census>> Open(
+        OpenCensus asked, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
+        !Shape.Id(asked.Node) ? Rulebook.Invalid
+        : await door.OpenAsync(asked.Node, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
+        : await censuses.Open(place.Actor, place.Node, asked) is { } refusal ? refusal
+        : Answers.Created((await censuses.Find(asked.Id, cancellation))!);
+
+    private static async Task<Answer<CensusView>> Read(
+        string id, string? node, Acting by, CensusService censuses, TimeProvider clock, CancellationToken cancellation)
+    {
+        if (await censuses.Place(by, id, node, cancellation) is not { } place)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var (cells, parts) = await censuses.Counts(place, cancellation);
+        var headcount = cells.Sum(static cell => cell.Count);
+        var answered = cells.Where(static cell => cell.Answer is not null).Sum(static cell => cell.Count);
+        return new CensusView(
+            place.Census, place.Node.Id, place.Node.Name, place.Census.Takes(clock.Now()), place.Decides, headcount, answered, headcount - answered,
+            cells.Where(static cell => cell.Answer is { } answer && answer != cell.Register).Sum(static cell => cell.Count), cells, parts);
+    }
+
+    private static async Task<Answer<CensusLinesView>> Lines(
+        string id, string? node, string? list, string? after, Acting by, CensusService censuses, WithheldNames names, Looks looks,
+        CancellationToken cancellation)
+    {
+        CensusList? wanted = list switch
+        {
+            "unanswered" => CensusList.Unanswered,
+            "conflicts" => CensusList.Conflicts,
+            "all" or null => CensusList.All,
+            _ => null,
+        };
+        var skip = 0;
+        if (wanted is not { } asked || (!string.IsNullOrEmpty(after) && !int.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out skip)))
+        {
+            return Rulebook.Invalid;
+        }
+
+        if (await censuses.Place(by, id, node, cancellation) is not { } place)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (await looks.NoteAsync(by.Actor.Member, CensusActions.Look, id, asked.ToString()) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var lines = await censuses.Lines(place, asked, skip, cancellation);
+        var withheld = await names.AmongAsync(by, [.. lines.Select(static line => new Subject(line.Member, line.Path))], cancellation);
+        return new CensusLinesView(
+            [.. lines.Select(line => withheld.Contains(line.Member) ? line with { Member = CensusService.KeyOf(id, line.Member), Name = "" } : line)],
+            lines.Count == Paging.Default ? (skip + lines.Count).ToString(CultureInfo.InvariantCulture) : null);
+    }
+
+    private static async Task<Answer<OwnCensus>> Answer(string id, AnswerCensus asked, Acting by, CensusService censuses, CancellationToken cancellation)
+    {
+        var member = asked.Member is null ? by.Actor.Member : (await censuses.MembersOf(id, [asked.Member]))[0];
+        // A member learns of the own line only.
+        return await censuses.Answer(by, id, member, asked) is { } refusal ? refusal
+            : Array.Find(await censuses.Own(member, cancellation), own => own.Census.Id == id) is { } line ? line
+            : Rulebook.CensusClosed;
+    }
+
+    private static async Task<Answer<Census>> Close(string id, Acting by, CensusService censuses, CancellationToken cancellation) =>
+        await censuses.Place(by, id, null, cancellation) is null ? Rulebook.NotFound
+        : await censuses.Close(by, id) is { } refusal ? refusal
+        : (await censuses.Find(id, cancellation))!;
+
+    private static async Task<Answer<CensusAppliedView>> Apply(
+        string id, ApplyCensus asked, Acting by, CensusService censuses, CancellationToken cancellation)
+    {
+        if (await censuses.Place(by, id, null, cancellation) is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var (refusal, result) = await censuses.Apply(by, id, asked);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var applied = int.Parse(result, CultureInfo.InvariantCulture);
+        return new CensusAppliedView(applied, asked.Members!.Distinct(StringComparer.Ordinal).Count() - applied);
+    }
+}
+
+/// <summary>
+/// How far a census is in one subtree: headcount = answered + unanswered, and each is the sum of its cells.
+/// <c>conflicts</c>: answers that differ from the register.
+/// </summary>
+public sealed record CensusView(
+    Census Census, string Node, string NodeName, bool Takes, bool MayDecide, long Headcount, long Answered, long Unanswered, long Conflicts,
+    CensusCell[] Cells, CensusPart[] Parts);
+
+public sealed record CensusLinesView(CensusLine[] Lines, string? Next);
+
+/// <summary>What was applied, and how many of those chosen had nothing to apply or have left.</summary>
+public sealed record CensusAppliedView(int Applied, int Skipped);

@@ -1,0 +1,42 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Storage;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Registry;
+
+/// <summary>What the hub holds about the member, as a file.</summary>
+[Tags("Data")]
+public sealed class MyDataRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/me/data.zip", Download);
+    }
+
+    private static async Task<IResult> Download(HttpContext context, MyDataFile file, Looks looks, Spool spools, CancellationToken cancellation)
+    {
+        var member = context.User.Member();
+        if (await looks.NoteAsync(member, MyDataActions.Export, member, "") is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        var spool = spools.Create();
+        try
+        {
+            await file.WriteAsync(spool, member, cancellation);
+            spool.Position = 0;
+            context.Response.Headers.CacheControl = "private, no-store";
+            return new Download(Results.Stream(spool, "application/zip"), "my-data.zip", "我的数据");
+        }
+        catch
+        {
+            await spool.DisposeAsync();
+            throw;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using Grains.Organisation;
+using Grains.Registry;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Registry;
+
+/// <summary>The development of members: a board for who keeps the files, one's own way for the member.</summary>
+[Tags("Development")]
+public sealed class DevelopmentRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/nodes/{id}/development", Board);
+        api.MapGet("/members/{id}/development", File);
+        api.MapPost("/members/{id}/development", async (string id, TakeStep asked, Acting by, DevelopmentService development) =>
+            Answers.Done(await development.Take(by, id, asked)));
+        api.MapPost("/members/{id}/introducers", async (string id, NameIntroducers asked, Acting by, AdmissionReviews reviews) =>
+            Answers.Done(await reviews.Introduce(by, id, asked)));
+        api.MapPost("/members/{id}/review", async (string id, RecordReview asked, Acting by, AdmissionReviews reviews) =>
+            Answers.Done(await reviews.Record(by, id, asked)));
+        api.MapGet("/me/development", async (Acting by, DevelopmentFiles files, CancellationToken cancellation) =>
+            Answers.Ok(await files.Read(by, by, cancellation)));
+    }
+
+    private static async Task<Answer<DevelopmentBoardView>> Board(
+        string id, HttpContext context, NodeDoor door, DevelopmentService development, Admissions admissions, WithheldNames names, Looks looks,
+        HubCalendar calendar, TimeProvider clock, CancellationToken cancellation)
+    {
+        if (await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place)
+        {
+            return Rulebook.NotFound;
+        }
+
+        if ((Rights.AskPersonnel(place.Actor, place.Node.Path)
+            ?? await looks.NoteAsync(place.Actor.Member, DevelopmentActions.Look, id, "board")) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var today = calendar.DateOf(clock.Now());
+        var waiting = (await admissions.Waiting(place.Node.Path, today)).ToDictionary(static one => one.Member);
+        var lines = (await development.Board(place.Node.Path, cancellation)).Select(line => line with { ApproveBy = waiting.GetValueOrDefault(line.Member)?.Due }).ToList();
+        var withheld = await names.AmongAsync(place.Actor, [.. lines.Select(static line => new Subject(line.Member, line.Path))], cancellation);
+        return new DevelopmentBoardView(
+            today, place.Node.Name,
+            [.. lines.Select(line => withheld.Contains(line.Member) ? line with { Member = "", Name = "" } : line)], lines.Count == DevelopmentService.BoardMost);
+    }
+
+    private static async Task<Answer<DevelopmentFileView>> File(
+        string id, Acting by, IOrganisationStore organisation, DevelopmentFiles files, WithheldNames names, Looks looks, CancellationToken cancellation)
+    {
+        if (await organisation.Actor(id, cancellation) is not { } person
+            || Rights.AskPersonnel(by, person.Path) is not null
+            || (await names.AmongAsync(by, [new Subject(id, person.Path)], cancellation)).Count > 0)
+        {
+            return Rulebook.NotFound;
+        }
+
+        return await looks.NoteAsync(by.Actor.Member, DevelopmentActions.Look, id, "file") is { } refusal
+            ? refusal
+            : await files.Read(by, person, cancellation);
+    }
+}
+
+/// <summary>Puts a person's file together for one reader.</summary>
+public sealed class DevelopmentFiles(
+    DevelopmentService development, Admissions admissions, AdmissionReviews reviews, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock)
+    : IFeature
+{
+    public async Task<DevelopmentFileView> Read(Actor reader, Actor person, CancellationToken cancellation)
+    {
+        var (today, node) = (calendar.DateOf(clock.Now()), (await organisation.Node(person.Node, cancellation))!);
+        var file = await development.File(person.Member, person.Category, cancellation);
+        var above = reader.Member != person.Member && DataRights.AskStanding(reader, node.Kind, node.Path) is null;
+        return new DevelopmentFileView(
+            person.Member, person.Name, node.Kind == NodeKind.Group ? node.Parent! : node.Id, file.Stage, file.Since, file.Due, file.Extended, file.FullSince,
+            above, above && await admissions.SpeaksForApprover(reader, person.Path, today),
+            await development.Steps(person.Member, cancellation),
+            file.Stage == Category.Candidate ? await reviews.Of(person.Member) : null,
+            await admissions.Of(person.Member, today));
+    }
+}
+
+/// <summary>People in development in a subtree, without id and name where these are withheld from the reader.</summary>
+/// <param name="More">There are more than are shown.</param>
+public sealed record DevelopmentBoardView(DateOnly Today, string Name, DevelopmentLine[] Lines, bool More);
+
+/// <summary>The way of one person.</summary>
+/// <param name="Above">The reader is above the branch, and records the 预审.</param>
+/// <param name="Approver">The reader belongs to the approving committee, and may enter history from paper.</param>
+public sealed record DevelopmentFileView(
+    string Member, string Name, string Branch, Category Stage, DateOnly? Since, DateOnly? Due, bool Extended, DateOnly? FullSince, bool Above, bool Approver,
+    IReadOnlyList<DevelopmentEntry> Steps, AdmissionReview? Review, IReadOnlyList<Admission> Resolutions);

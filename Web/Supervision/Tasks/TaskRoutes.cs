@@ -1,0 +1,62 @@
+using Grains.Organisation;
+using Grains.Supervision;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Supervision;
+
+/// <summary>Task books, their measures, and their import from a workbook.</summary>
+[Tags("Tasks")]
+public sealed class TaskRoutes : IRoutes
+{
+    private const long FileMost = 2L << 20;
+    private static readonly ExportFile File = ExportFile.Xlsx("task-book");
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/task-books", async (int? from, Acting by, TaskQueries tasks, CancellationToken cancellation) => Answers.Ok(await tasks.List(by, Math.Max(0, from ?? 0), cancellation)));
+        api.MapGet("/task-books/template.xlsx", Template).Produces<Stream>(contentType: File.ContentType);
+        api.MapGet("/task-books/ratios", (Proofs proofs) => Answers.Ok<Definition[]>([.. proofs.Ratios]));
+        api.MapPost("/nodes/{id}/task-books", async (string id, OpenTaskBook asked, Acting by, TaskService tasks) => Begun.Of(await tasks.Open(by, id, asked)));
+        api.MapGet("/task-books/{id}", Read);
+        api.MapGet("/task-books/{id}/nodes", async (string id, string? name, Acting by, TaskQueries tasks, CancellationToken cancellation) =>
+            Answers.Found(await tasks.Nodes(by, id, name ?? "", cancellation)));
+        api.MapPost("/task-books/{id}/measures", async (string id, AddMeasures asked, Acting by, TaskService tasks) => Answers.Done((await tasks.Add(by, id, asked)).Refusal));
+        api.MapPost("/task-books/{id}/import", Import).TakesTable();
+        api.MapPost("/measures/{id}/steps", async (string id, StepMeasure asked, Acting by, TaskService tasks) => Answers.Done(await tasks.Step(by, id, asked)));
+    }
+
+    private static async Task<Answer<TaskBookView>> Read(string id, Acting by, TaskQueries tasks, Looks looks, CancellationToken cancellation) =>
+        await tasks.Read(by, id, cancellation) is not { } view ? Rulebook.NotFound
+        : await looks.NoteAsync(by.Actor.Member, TaskActions.Look, view.Book.Node, id) is { } refusal ? refusal : view;
+
+    private static Download Template(TaskSheet sheet)
+    {
+        using var file = new MemoryStream();
+        using (var workbook = new WorkbookWriter(file, "任务书"))
+        {
+            workbook.Row(TaskSheet.Columns);
+            workbook.Sheet("填写说明");
+            workbook.Row(["一行一项举措。领域、任务不填，就沿用上一行。"]);
+            workbook.Row(["牵头组织", "组织的名称；同名的写“上级/组织”；不填就是下达任务的组织"]);
+            workbook.Row(["牵头岗位", string.Join('、', TaskSheet.Posts.Select(static it => it.Word))]);
+            workbook.Row(["配合岗位", "用顿号隔开；别的组织的岗位写“组织/岗位”"]);
+            workbook.Row(["期限", "年-月-日"]);
+            workbook.Row(["凭据", string.Join('、', sheet.ProofWords.Select(static it => it.Word))]);
+            workbook.Row(["目标", "比率写百分数，如 90%；其他写次数；书面说明不用填"]);
+        }
+
+        return new Download(Results.File(file.ToArray(), File.ContentType), $"{File.Name}.{File.Ending}", "任务书模板");
+    }
+
+    private static async Task<Answer<TaskImport>> Import(
+        string id, string? requestId, bool? check, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
+    {
+        var (refusal, book) = await tasks.Issued(by, id);
+        return refusal ?? await TableUpload.Take<TaskImport>(context, FileMost, Rulebook.TaskFile, async (file, choices) =>
+            Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true)));
+    }
+}
