@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Notifications;
 using Grains.Organisation;

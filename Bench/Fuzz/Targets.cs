@@ -50,7 +50,7 @@ public static class Targets
                 Shape.ClientId(text);
                 PlainText.Clean(Shape.Short(text), lines: true);
                 break;
-            case PostAsk post when Shape.ClientId(post.ClientId) && Shape.Picture(post.Picture):
+            case PostAsk post when Shape.ClientId(post.ClientId) && AskShape.Picture(post.Picture):
                 PlainText.Clean(Shape.Short(post.Text), lines: true);
                 break;
         }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;

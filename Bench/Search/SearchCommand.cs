@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Grains;
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Grains.Admin;
+using Grains.Core;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;

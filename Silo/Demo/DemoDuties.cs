@@ -2,7 +2,6 @@ using System.Text.Json;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage;
 using Storage.Journal;

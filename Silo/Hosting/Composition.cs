@@ -1,9 +1,10 @@
 using Grains;
+using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Silo.Settings;
 using Storage;
 using Web.Admin;
+using Web.Core;
 using Web.Hosting;
 
 namespace Silo.Hosting;

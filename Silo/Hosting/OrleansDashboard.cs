@@ -2,8 +2,8 @@ using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Orleans.Dashboard;
-using Web.Admin;
 using Web.Core;
+using Web.Organisation;
 
 namespace Silo.Hosting;
 

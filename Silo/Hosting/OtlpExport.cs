@@ -4,9 +4,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Storage.Journal;
-using Web.Cases;
 using Web.Core;
-using Web.Live;
 
 namespace Silo.Hosting;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Grains.Organisation;
 using Silo.Commands;
-using Web.Core;
+using Web.Organisation;
 
 namespace Silo.Import;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Serialization;
-using Grains.Notifications;
+using Grains.Core;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

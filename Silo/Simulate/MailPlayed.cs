@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
-using Grains.Notifications;
+using Grains.Core;
 using MimeKit;
 using SmtpServer;
 using SmtpServer.Mail;

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Notifications;
+using Grains.Core;
 using Microsoft.AspNetCore.Http;
 
 namespace Silo.Simulate;

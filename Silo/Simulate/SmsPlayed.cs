@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Grains.Notifications;
+using Grains.Core;
 using Microsoft.AspNetCore.Http;
 using StandardWebhooks;
 

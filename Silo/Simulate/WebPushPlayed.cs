@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Grains.Core;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Http;
 

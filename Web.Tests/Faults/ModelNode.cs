@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging.Abstractions;
+using Web.Core;
 using Web.Live;
 using Web.Tests.Live;
 

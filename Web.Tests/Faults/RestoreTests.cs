@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Grains.Admin;
+using Grains.Core;
 using Grains.Dues;
 using Grains.Gatherings;
 using Grains.Notifications;

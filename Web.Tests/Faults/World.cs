@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Storage.Journal;
+using Web.Core;
 using Web.Live;
 using Web.Tests.Live;
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Grains.Core;
-using Grains.Notifications;
 using Microsoft.Extensions.Logging;
 using Silo.Check;
 using Silo.Commands;

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Grains.Admin;
 using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Web.Core;
 using Web.Live;
 
 namespace Web.Tests.Live;

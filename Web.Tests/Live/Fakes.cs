@@ -4,8 +4,8 @@ using System.Threading.Channels;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Study;
 using Microsoft.Extensions.Logging.Abstractions;
+using Web.Core;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Grains.Gatherings;
+using Web.Core;
 using Web.Live;
 
 namespace Web.Tests.Live;

@@ -10,7 +10,6 @@ using Grains.Study;
 using Web.Core;
 using Web.Gatherings;
 using Web.Live;
-using Web.Organisation;
 
 namespace Web.Tests.Live;
 

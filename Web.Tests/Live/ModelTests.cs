@@ -1,5 +1,6 @@
 using Grains.Core;
 using Grains.Gatherings;
+using Web.Core;
 using Web.Live;
 using Web.Tests.Faults;
 using Web.Tests.Support;

@@ -1,4 +1,4 @@
-using Grains.Gatherings;
+using Grains.Core;
 using Grains.Organisation;
 using Web.Tests.Cases;
 using Web.Tests.Elections;

@@ -7,7 +7,7 @@ using Grains.Registry;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Web.Registry;
+using Web.Core;
 using Web.Tests.Cases;
 using Web.Tests.Elections;
 using Web.Tests.Gatherings;

@@ -13,6 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Silo.Hosting;
 using Storage;
+using Web.Core;
 using Web.Hosting;
 using Web.Live;
 

@@ -1,4 +1,5 @@
 using Grains.Admin;
+using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Organisation;

@@ -11,7 +11,6 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Web.Admin;
-using Web.Cases;
 using Web.Core;
 using Web.Live;
 using Web.Organisation;
@@ -87,7 +86,7 @@ public static class WebHosting
         services.AddWebEncoders();
         new AuthenticationBuilder(services)
             .AddScheme<AuthenticationSchemeOptions, SessionHandler>(Caller.Scheme, null)
-            .AddScheme<AuthenticationSchemeOptions, OperatorHandler>(OperatorHandler.Name, null);
+            .AddScheme<AuthenticationSchemeOptions, OperatorHandler>(Caller.OperatorScheme, null);
         var settled = new AuthorizationPolicyBuilder()
             .RequireAuthenticatedUser()
             .RequireAssertion(static context => !context.User.MustChange())

@@ -5,7 +5,6 @@ using Grains.Organisation;
 using Grains.Study;
 using Microsoft.AspNetCore.SignalR;
 using Web.Core;
-using Web.Study;
 
 namespace Web.Live;
 
@@ -92,7 +91,7 @@ public sealed class ActivityHub(
 
     public async Task<IHubAnswer> Post(string? gathering, PostAsk? message)
     {
-        if (message is null || !Shape.ClientId(message.ClientId) || !Shape.Picture(message.Picture) || !Shape.Clip(message.Clip) || !Shape.Extras(gathering, message))
+        if (message is null || !Shape.ClientId(message.ClientId) || !AskShape.Picture(message.Picture) || !AskShape.Clip(message.Clip) || !AskShape.Extras(gathering, message))
         {
             return new Ack(Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : Rulebook.PostClientId, ClientId: message?.ClientId);
         }
@@ -133,7 +132,7 @@ public sealed class ActivityHub(
         Command(gathering, me => new React(me, seq, Shape.Short(emoji), on), inside: true);
     public Task<IHubAnswer> Hide(string? gathering, long seq, string? reason) => Command(gathering, me => new Hide(me, seq, Shape.Short(reason)));
     /// <param name="reason">A text or true mutes; null or false ends it.</param>
-    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) => Shape.MuteReason(reason, out var why)
+    public Task<IHubAnswer> Mute(string? gathering, string? member, JsonElement reason) => AskShape.MuteReason(reason, out var why)
         ? Command(gathering, me => new Mute(me, Shape.Short(member), why))
         : Task.FromResult<IHubAnswer>(new Ack(Rulebook.Invalid));
     public Task<IHubAnswer> SlowMode(string? gathering, int seconds) => Command(gathering, me => new SetSlowMode(me, seconds));
@@ -191,7 +190,7 @@ public sealed class ActivityHub(
     public Task<IHubAnswer> TakeBack(string? item, long seq) => Command(item, me => new TakeBack(me, seq));
 
     public async Task<IHubAnswer> PreparePoll(string? gathering, PollAsk? poll) =>
-        Shape.Poll(poll) is { } form
+        AskShape.Poll(poll) is { } form
             ? await Command(gathering, me => new PreparePoll(me, form))
             : new Ack(Rulebook.PollForm);
 

@@ -1,6 +1,5 @@
 using Grains.Cases;
 using Grains.Core;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Grains.Core;
-using Grains.Gatherings;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage.Journal;

@@ -6,7 +6,6 @@ using Grains.Core;
 using Grains.Dues;
 using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Registry;
 using Grains.Services;

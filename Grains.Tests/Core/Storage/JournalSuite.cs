@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Tests.Support;

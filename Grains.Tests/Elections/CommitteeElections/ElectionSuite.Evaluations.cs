@@ -1,6 +1,5 @@
 using Grains.Core;
 using Grains.Elections;
-using Grains.Gatherings;
 using Grains.Organisation;
 
 namespace Grains.Tests.Elections;

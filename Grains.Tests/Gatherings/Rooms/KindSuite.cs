@@ -4,7 +4,7 @@ using Grains.Organisation;
 using Grains.Supervision;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 
 namespace Grains.Tests.Gatherings;
 

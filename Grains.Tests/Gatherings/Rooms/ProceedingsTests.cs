@@ -2,7 +2,7 @@ using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Tests.Support;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 
 namespace Grains.Tests.Gatherings;
 

@@ -233,7 +233,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
     /// <summary>Answers the seq of the last.</summary>
     private async Task<long> SubmitAsync(string room, params RoomCommand[] commands)
     {
-        var answers = StudyRules.IsItem(room) ? await hub.Grains.GetGrain<IReflectionsGrain>(room).Submit("w-1", commands)
+        var answers = Threads.IsStudyItem(room) ? await hub.Grains.GetGrain<IReflectionsGrain>(room).Submit("w-1", commands)
             : Chat.Is(room) ? await hub.Grains.GetGrain<IChatGrain>(room).Submit("w-1", commands)
             : await hub.Grains.GetGrain<IGatheringGrain>(room).Submit("w-1", commands);
         Assert.All(answers, static answer => Assert.Null(answer.Refusal));

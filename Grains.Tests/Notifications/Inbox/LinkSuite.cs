@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Dues;
 using Grains.Organisation;
 using Grains.Registry;
 using Grains.Tests.Support;
@@ -91,7 +90,7 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         Assert.Equal(Rulebook.StaffNumberAbove, await SetAsync(keeper, "O3"));
         Assert.Null(await WhoAsync(new OutsidePerson("idp rising", "O2")));
         Assert.Equal(plain.Id, await WhoAsync(new OutsidePerson("idp plain", "O1")));
-        Assert.True(await DuesLock.IsOn(hub.Database, plain.Id));
+        Assert.True(await IdentityLock.IsOn(hub.Database, plain.Id));
 
         Task<Refusal?> SetAsync(RosterMember member, string staffNumber) => Links.Set(by, member.Id, new SetStaffNumber(Scene.Id("r-"), staffNumber));
     }

@@ -1,7 +1,6 @@
 using Grains.Cases;
 using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Tests.Core;
 using Grains.Tests.Support;

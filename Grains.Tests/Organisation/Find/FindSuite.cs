@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Core;
 using Grains.Organisation;
 using Grains.Tests.Support;
 using Storage.Queries;

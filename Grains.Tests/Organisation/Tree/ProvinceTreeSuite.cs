@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Grains.Core;
 using Grains.Organisation;
 using Grains.Tests.Support;
 using Xunit.Abstractions;

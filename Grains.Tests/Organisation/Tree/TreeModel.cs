@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Organisation;
 
 namespace Grains.Tests.Organisation;

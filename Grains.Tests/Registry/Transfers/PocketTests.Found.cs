@@ -1,7 +1,6 @@
 using Grains.Core;
 using Grains.Organisation;
 using Grains.Registry;
-using Grains.Supervision;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Grains.Tests.Registry;

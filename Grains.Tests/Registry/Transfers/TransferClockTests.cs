@@ -1,5 +1,6 @@
 using Grains.Core;
 using Grains.Registry;
+using Grains.Study;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 

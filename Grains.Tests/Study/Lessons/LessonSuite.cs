@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Study;
 using Grains.Tests.Support;

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Grains.Core;
-using Grains.Organisation;
 using Grains.Registry;
 using Grains.Study;
 

@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Study;
 
 namespace Grains.Tests.Study;
 

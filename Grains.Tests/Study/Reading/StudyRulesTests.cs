@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Organisation;
 using Grains.Study;
 
 namespace Grains.Tests.Study;

@@ -36,15 +36,15 @@ public sealed class TrainingRulesTests
     public void A_code_shows_for_30_seconds_and_works_for_5_more(int seconds, bool shown, bool works)
     {
         var (secret, later) = (new string('A', 64), Morning.AddSeconds(seconds));
-        var code = ClassRules.Code(secret, Morning);
-        Assert.Equal((shown, works), (ClassRules.Code(secret, later) == code, ClassRules.IsCode(secret, code, later)));
+        var code = RollingCode.Code(secret, Morning);
+        Assert.Equal((shown, works), (RollingCode.Code(secret, later) == code, RollingCode.IsCode(secret, code, later)));
     }
 
     [Fact]
     public void The_hall_code_can_be_typed_with_spaces_and_full_width_digits()
     {
         var (secret, now) = (new string('A', 64), DateTimeOffset.UnixEpoch.AddYears(56));
-        Assert.True(ClassRules.IsCode(secret, string.Join(' ', ClassRules.Code(secret, now).Select(static it => (char)(it - '0' + '０'))), now));
+        Assert.True(RollingCode.IsCode(secret, string.Join(' ', RollingCode.Code(secret, now).Select(static it => (char)(it - '0' + '０'))), now));
     }
 
     [Fact]

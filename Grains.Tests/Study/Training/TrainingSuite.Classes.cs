@@ -1,4 +1,3 @@
-using Grains.Cases;
 using Grains.Core;
 using Grains.Organisation;
 using Grains.Study;

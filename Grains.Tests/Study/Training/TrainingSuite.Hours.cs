@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Gatherings;
 using Grains.Registry;
 using Grains.Study;
 using Storage;

@@ -3,7 +3,7 @@ using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 using static Grains.Supervision.DutyState;
 
 namespace Grains.Tests.Supervision;

@@ -1,10 +1,9 @@
 using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Registry;
 using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 
 namespace Grains.Tests.Supervision;
 

@@ -4,7 +4,7 @@ using Grains.Organisation;
 using Grains.Registry;
 using Grains.Supervision;
 using Grains.Tests.Support;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 using static Grains.Supervision.DutyState;
 
 namespace Grains.Tests.Supervision;

@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Gatherings;
 using Grains.Study;
 using Grains.Supervision;
 using Grains.Tests.Support;

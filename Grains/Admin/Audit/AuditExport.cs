@@ -7,7 +7,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 using Storage;
 

@@ -139,11 +139,3 @@ public static class Backup
         },
         cancellation);
 }
-
-/// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>
-public static class BackupActions
-{
-    public const string Confirm = "backup.confirm";
-    public const string Restore = "backup.restore";
-    public const string Write = "backup.write";
-}

@@ -1,13 +1,8 @@
 using System.Security.Cryptography;
-using Grains.Notifications;
 using Storage;
 using Storage.Backups;
 
 namespace Grains.Admin;
-
-/// <summary>Secrets of one column that a restore could not open.</summary>
-/// <param name="Column">Table and column, with a dot between.</param>
-public sealed record LostSecrets(string Column, long Count);
 
 /// <summary>What a backup leaves out or encrypts. Every other table is copied as it is, also one that is added later.</summary>
 internal static class BackupRules

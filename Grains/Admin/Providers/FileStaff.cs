@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Grains.Notifications;
 using Grains.Organisation;
 
 namespace Grains.Admin;

@@ -1,7 +1,6 @@
 using System.DirectoryServices.Protocols;
 using System.Globalization;
 using System.Net;
-using Grains.Notifications;
 
 namespace Grains.Admin;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Grains.Notifications;
 
 namespace Grains.Admin;
 

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 
 namespace Grains.Admin;

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Notifications;
 using Grains.Organisation;
 
 namespace Grains.Admin;

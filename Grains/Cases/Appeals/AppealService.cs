@@ -120,7 +120,7 @@ public sealed class AppealService(
     {
         // A group has no committee: what its leader decides is its branch's decision.
         var made = (await organisation.Node(decision.Node, default))!;
-        var line = KeeperLine.Of(made.Path).Skip(made is { Kind: NodeKind.Group, Parent: not null } ? 1 : 0).ToArray();
+        var line = NodePaths.Upwards(made.Path).Skip(made is { Kind: NodeKind.Group, Parent: not null } ? 1 : 0).ToArray();
         var posts = await database.Query<(string Member, string Node, Role Role, bool IsHeld)>($"""
             select member, node, role, case when ended_at is null then 1 else 0 end from office
             where node in {line} and (ended_at is null or (since <= {decision.At} and ended_at >= {decision.At})) order by since, member
@@ -152,7 +152,7 @@ public sealed class AppealService(
         var paths = await database.Query<string>($"""
             select n.path from membership s join node n on n.id = s.node where s.member = {by.Member} and s.kind in ({MembershipKind.Home}, {MembershipKind.Card}) order by s.since desc
             """);
-        string[] ids = [.. paths.Prepend(by.Path).Where(static path => path.StartsWith("/b-", StringComparison.Ordinal)).SelectMany(KeeperLine.Of).Distinct()];
+        string[] ids = [.. paths.Prepend(by.Path).Where(static path => path.StartsWith("/b-", StringComparison.Ordinal)).SelectMany(NodePaths.Upwards).Distinct()];
         return [.. (await database.Query<DecidingBody>($"select id, name from node where id in {ids} and kind <> {NodeKind.Group}")).OrderBy(it => Array.IndexOf(ids, it.Id))];
     }
 }

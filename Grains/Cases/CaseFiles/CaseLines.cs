@@ -22,7 +22,7 @@ internal sealed class CaseLines(
         HubDatabase database, CaseCaller by, CaseRow[] cases, IEnumerable<string> desks, DateTimeOffset now, CancellationToken cancellation)
     {
         var paths = await database.Query<string>($"select path from node where id in {desks.Distinct().ToArray()}", cancellation);
-        string[] ids = [.. paths.SelectMany(KeeperLine.Of).Distinct()];
+        string[] ids = [.. paths.SelectMany(NodePaths.Upwards).Distinct()];
         var nodes = await database.Query<(string Id, string Name, string Path)>($"select id, name, path from node where id in {ids}", cancellation);
         var officers = await database.Query<CaseOfficer>($"""
             select o.member, m.name, o.node, o.role, o.since from office o join member m on m.id = o.member
@@ -46,7 +46,7 @@ internal sealed class CaseLines(
         .Where(it => Appellation.Apart(typed).Any(part => Appellation.IsPost(part, it.Role, NameOf(it.Node), it.Node == node))).Select(static it => Folded.Of(it.Name));
 
     /// <summary>The node and those above it, up to the root.</summary>
-    public string[] From(string node) => nodes.TryGetValue(node, out var found) ? KeeperLine.Of(found.Path) : [];
+    public string[] From(string node) => nodes.TryGetValue(node, out var found) ? NodePaths.Upwards(found.Path) : [];
 
     public string NameOf(string node) => nodes.GetValueOrDefault(node).Name ?? "";
 

@@ -1,5 +1,3 @@
-using Grains.Notifications;
-
 namespace Grains.Cases;
 
 /// <summary>Who learns of the steps that were taken in files, and how. Nobody learns of a step that they cannot read.</summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Security.Cryptography;
-using Grains.Gatherings;
 
 namespace Grains.Cases;
 
@@ -103,7 +102,7 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
 
     public Task<Refusal?> Add(string receipt, string? request, string? typed) => Change(receipt, (_, it, day) =>
     {
-        var refusal = request is null || !Room.IsClientId(request) ? Rulebook.Invalid
+        var refusal = request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
             : DisclosureRules.Text(typed) is null ? Rulebook.DisclosureText
             : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost ? Rulebook.DisclosureFull
             : null;

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Storage;
 
 namespace Grains.Cases;
@@ -70,7 +69,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
             """));
     });
 
-    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) => step is not { RequestId: { } request, Act: { } act } || !Room.IsClientId(request)
+    public async Task<Refusal?> Do(OpenReaderKey by, string id, DeskStep step) => step is not { RequestId: { } request, Act: { } act } || !RequestId.IsValid(request)
         ? Rulebook.Invalid
         : (await Work<string>(by, id, async (it, _) => (it.File.Requests.Add($"desk {request}") ? await Decide(by.Actor.Name, it, act, step) : null, ""))).Item1;
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Cases;
@@ -30,7 +29,7 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
 
     public Task<Refusal?> Set(Actor by, SetDisclosurePolicy asked) => commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
-        : ClassRules.Line(asked.Reason) is not { } reason || ClassRules.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
+        : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
         : asked.Hours < 1 || DayHours % asked.Hours != 0 || asked.Years is < 1 or > YearsMost || asked.Since <= calendar.DateOf(now) ? Rulebook.DisclosurePolicy
         : asked.Version != (await Latest()).Version ? Rulebook.DisclosureChanged
         : new Changes().Audit(DisclosureActions.Policy, "disclosure-policy", $"version {asked.Version + 1}").Must($"""

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Dues;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -52,7 +52,7 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         }
 
         // An officer who has made or reset this account could otherwise put their own key in the reader's place.
-        if (kept is null && await DuesLock.IsOn(database, member))
+        if (kept is null && await IdentityLock.IsOn(database, member))
         {
             return (Rulebook.DisclosureUnconfirmed, null);
         }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.Json;
 using Grains.Gatherings;
 using Grains.Notifications;
@@ -82,7 +83,13 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
 internal sealed record ConsultationBody(string AuthorName, string? Subject, string? SubjectName, string? Text, PictureRef? Picture, long? Value)
 {
     public static string Write(ConsultationEntry entry) => JsonSerializer.Serialize(
-        new ConsultationBody(entry.AuthorName, entry.Subject, entry.SubjectName, entry.Text, entry.Picture, entry.Value), StoredJson.Compact.ConsultationBody);
+        new ConsultationBody(entry.AuthorName, entry.Subject, entry.SubjectName, entry.Text, entry.Picture, entry.Value), ConsultationJson.Compact.ConsultationBody);
 
-    public static ConsultationBody Read(string json) => JsonSerializer.Deserialize(json, StoredJson.Compact.ConsultationBody)!;
+    public static ConsultationBody Read(string json) => JsonSerializer.Deserialize(json, ConsultationJson.Compact.ConsultationBody)!;
+}
+
+[JsonSerializable(typeof(ConsultationBody))]
+internal sealed partial class ConsultationJson : JsonSerializerContext
+{
+    public static ConsultationJson Compact { get; } = new(new JsonSerializerOptions(StoredJson.Compact.Options));
 }

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -245,7 +244,7 @@ internal sealed partial class ConsultationGrain(
     private bool IsMoved(Actor asker) => !asker.Path.Contains($"/{_thread!.Row.Node}/", StringComparison.Ordinal);
 
     private static bool IsConsultationId(string id) =>
-        id.Length == 24 && id.StartsWith("q-", StringComparison.Ordinal) && Room.IsClientId(id);
+        id.Length == 24 && id.StartsWith("q-", StringComparison.Ordinal) && RequestId.IsValid(id);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Consultation {Id} drops its activation: {Outcome}")]
     private partial void LogDropped(string id, Commit outcome);

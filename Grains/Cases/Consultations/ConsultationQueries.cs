@@ -1,5 +1,5 @@
 using Dapper;
-using Grains.Dues;
+using Grains.Organisation;
 using Microsoft.Extensions.Options;
 using Storage;
 
@@ -143,7 +143,7 @@ public sealed class ConsultationQueries(HubDatabase database, IOptions<Consultat
     /// <summary>Whether earlier threads may be withheld. It does not tell whether there are any.</summary>
     public async Task<bool> IsLocked(string member, CancellationToken cancellation) => await database.First<long>($"""
         select count(*) from dues_request r join member m on m.id = r.member join credential c on c.member = r.member
-        where r.member = {member} and {DuesLock.Locks} and {DuesLock.IsReset}
+        where r.member = {member} and {IdentityLock.Locks} and {IdentityLock.IsReset}
         """, cancellation) > 0;
 
     /// <summary>

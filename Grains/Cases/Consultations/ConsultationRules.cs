@@ -56,7 +56,7 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     public static Refusal? AskText(string? clientId, string? text, PictureRef? picture)
     {
         var clean = PlainText.Clean(text, lines: true);
-        return !Room.IsClientId(clientId) ? Rulebook.PostClientId
+        return !RequestId.IsValid(clientId) ? Rulebook.PostClientId
             : clean.Length == 0 && picture is null ? Rulebook.PostEmpty
             : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : null;

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 using Storage;
 

@@ -1,4 +1,3 @@
-using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 
@@ -14,7 +13,7 @@ public sealed class MediationQueries(HubDatabase database, CaseService cases, Ca
     internal static bool IsLiaison(Actor by) => Posts(by).Any();
 
     /// <summary>The bodies on the member's own line and on those of their posts, the nearest first.</summary>
-    internal static string[] Bodies(Actor by) => [.. Posts(by).Select(static it => it.Path).Append(by.Path).SelectMany(KeeperLine.Of).Distinct()];
+    internal static string[] Bodies(Actor by) => [.. Posts(by).Select(static it => it.Path).Append(by.Path).SelectMany(NodePaths.Upwards).Distinct()];
 
     public async Task<MediationChoices> Choices(Actor by, CancellationToken cancellation = default)
     {

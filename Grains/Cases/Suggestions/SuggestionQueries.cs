@@ -1,6 +1,4 @@
 using Dapper;
-using Grains.Gatherings;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Cases;

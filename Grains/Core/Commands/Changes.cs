@@ -1,4 +1,3 @@
-using Grains.Organisation;
 using Storage;
 using Storage.Journal;
 
@@ -69,13 +68,6 @@ public sealed class Changes
         return this;
     }
 
-    /// <summary>Tells who has the branch's page open.</summary>
-    public Changes TellPage(string node, string kind, string id)
-    {
-        _notices.Add(grains => grains.GetGrain<IBranchGrain>(node).Notice(new Notice(kind, id)).Ignore());
-        return DeskGrain.Follows(kind) ? TellDesk(node) : this;
-    }
-
     /// <summary>Tells everybody who has a page of places, slots, claims or marks open, wherever they belong.</summary>
     public Changes TellOpenPages(string kind, string id) => Tell(MemberTelling.OpenPages, kind, id);
 
@@ -106,6 +98,12 @@ public sealed class Changes
         Writes = _writes,
         Audit = [.. _audit.Select(entry => new AuditFact(now, actor, entry.Action, entry.Subject, entry.Detail))],
     };
+
+    internal Changes AfterCommit(Action<IGrainFactory> notify)
+    {
+        _notices.Add(notify);
+        return this;
+    }
 
     internal void Notify(IGrainFactory grains) => _notices.ForEach(notify => notify(grains));
 }

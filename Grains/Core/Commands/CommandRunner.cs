@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Storage.Journal;
 
 namespace Grains.Core;
@@ -26,7 +25,7 @@ public sealed class CommandRunner(CommandStore commands, IJournal journal, IGrai
     /// <param name="subject">What it is about. The same id for something else is a conflict.</param>
     public async Task<CommandOutcome> RunFor(string member, string? request, string subject, Func<DateTimeOffset, Task<Changes>> decide)
     {
-        if (request is null || !Room.IsClientId(request))
+        if (request is null || !RequestId.IsValid(request))
         {
             return new CommandOutcome(Rulebook.Invalid, "");
         }

@@ -35,4 +35,8 @@ public static class NoticeKinds
 
     /// <summary>What the member's devices share. Id: <c>drafts</c>, <c>muted</c> or <c>seen</c>.</summary>
     public const string Own = "own";
+
+    /// <summary>The member's own record of organisational life. Id: the member.</summary>
+    public const string Life = "life";
+
 }

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Gatherings;
 using Storage;
 
 namespace Grains.Core;
@@ -132,7 +131,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
         ArgumentNullException.ThrowIfNull(content);
         var inChat = media.Gathering is { } place && Chat.Is(place);
         Sql used = $"select cast(coalesce(sum(bytes), 0) as bigint) from media where gathering = {media.Gathering}";
-        if (content.Length > media.Most || (inChat && await database.First<long>(used, cancellation) + content.Length > ChatLimits.AllMost))
+        if (content.Length > media.Most || (inChat && await database.First<long>(used, cancellation) + content.Length > UploadLimits.ChatMost))
         {
             throw new MediaTooLargeException();
         }
@@ -153,7 +152,7 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
                 {
                     // Locks the chat's node, so that two uploads cannot both take the last of the room.
                     await transaction.Execute($"update node set name = name where id = {Chat.NodeOf(media.Gathering!)}");
-                    if ((await transaction.Query<long>(used))[0] + row.Bytes > ChatLimits.AllMost)
+                    if ((await transaction.Query<long>(used))[0] + row.Bytes > UploadLimits.ChatMost)
                     {
                         return false;
                     }

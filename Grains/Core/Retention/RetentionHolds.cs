@@ -1,4 +1,3 @@
-using Grains.Admin;
 using Grains.Gatherings;
 using Storage;
 using Storage.Audit;

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Admin;
 using Storage;
 
 namespace Grains.Core;

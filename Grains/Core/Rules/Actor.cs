@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Core;
 
 /// <summary>Who asks: everything the rights function needs to know of a person, read from the database, never from the client.</summary>

@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Core;
 
 /// <summary>How a person belongs to the organisation that a right is asked for.</summary>

@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Core;
 
 /// <summary>Who may import, export and correct data about others, and who reads the audit. Asked by every such command.</summary>
@@ -38,7 +36,7 @@ public static class DataRights
     /// </summary>
     public static Refusal? AskStanding(Actor actor, NodeKind kind, string nodePath)
     {
-        var branchPath = kind == NodeKind.Group ? TreeRules.Above(nodePath) ?? nodePath : nodePath;
+        var branchPath = kind == NodeKind.Group ? NodePaths.Above(nodePath) ?? nodePath : nodePath;
         var isRoot = branchPath.AsSpan().Count('/') == 2;
         return actor.Offices.Any(office => Keepers.Contains(office.Role) && (isRoot || office.Path != branchPath)
             && branchPath.StartsWith(office.Path, StringComparison.Ordinal))

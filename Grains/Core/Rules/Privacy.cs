@@ -1,5 +1,3 @@
-using Grains.Gatherings;
-
 namespace Grains.Core;
 
 /// <summary>Who may see that a person belongs to the branch. The names are stored; never rename one.</summary>
@@ -36,7 +34,7 @@ public static class Privacy
     /// Whether <paramref name="viewer"/> may see the person's name in a list of the organisation. Officers of the very
     /// branch always do: attendance and quorum are their duty. A conflict is hidden from everyone of that name above and
     /// beside it; that it may hit a namesake does no harm, and nobody has to be looked up to name one. On the roster of a
-    /// gathering who answers for its attendance sees everyone (<see cref="RosterScope.KeepsAttendance"/>, ADR 14),
+    /// gathering who answers for its attendance sees everyone (ADR 14),
     /// and who looks from above sees names by this rule.
     /// </summary>
     public static bool Shows(Actor viewer, Subject subject, PrivacySettings settings)

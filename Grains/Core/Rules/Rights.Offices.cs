@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Core;
 
 /// <summary>What follows from an office. It reaches its node and everything below; what is refused looks like what is not there only where that is said.</summary>

@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Core;
 
 /// <summary>
@@ -8,6 +6,9 @@ namespace Grains.Core;
 /// </summary>
 public static partial class Rights
 {
+
+    internal static readonly Role[] OrganisingRoles = [Role.Secretary, Role.Deputy, Role.Organisation, Role.Publicity];
+
     /// <summary>At home. Null: allowed. Else the rule that refuses. Source: rules §1; 流动党员 vote at the home branch.</summary>
     public static Refusal? Ask(Category category, Relation relation, Right right) => Ask(new Belonging(category, relation), right);
 
@@ -53,6 +54,15 @@ public static partial class Rights
     /// </summary>
     public static bool Belongs(Actor actor, string nodePath) =>
         actor.Path.StartsWith(nodePath, StringComparison.Ordinal) || actor.Memberships.Any(m => m.Path == nodePath);
+
+
+    /// <summary>Whether this change of category amounts to an admission or a conversion.</summary>
+    public static bool NeedsVote(Category from, Category to) => from != to && IsPartyMember(to) && from is not (Category.Full or Category.Disciplined);
+
+
+    /// <summary>Posts that organise training and services. Virtual branches and life groups have none.</summary>
+    public static IEnumerable<Office> OrganisingPosts(Actor by) =>
+        by.Offices.Where(static office => OrganisingRoles.Contains(office.Role) && !OutsideTree.IsOutside(office.Path));
 
     private static Refusal? AskHome(Belonging place, Right right)
     {

@@ -1,5 +1,4 @@
 using System.Reflection;
-using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 

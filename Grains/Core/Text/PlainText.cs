@@ -9,6 +9,13 @@ namespace Grains.Core;
 /// </summary>
 public static class PlainText
 {
+
+    /// <summary>Code points of a message, and of its draft.</summary>
+    public const int MaxMessage = 2_000;
+
+
+    private const int MaxLine = 200;
+
     private const int CombiningMost = 8;
     private const int ZeroWidthJoiner = 0x200D;
 
@@ -44,6 +51,10 @@ public static class PlainText
     }
 
     public static int CodePoints(string text) => text.EnumerateRunes().Count();
+
+
+    /// <summary>A required line of text, cleaned; null if it is empty or too long.</summary>
+    public static string? Line(string? typed, int max = MaxLine) => Clean(typed) is { Length: > 0 } text && CodePoints(text) <= max ? text : null;
 
     private static bool Allowed(Rune rune, UnicodeCategory category, bool lines) => rune.Value switch
     {

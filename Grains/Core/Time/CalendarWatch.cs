@@ -1,5 +1,3 @@
-using Grains.Admin;
-
 namespace Grains.Core;
 
 /// <summary>Tells operators of a year whose holidays nobody has entered. The State Council's notice is out by the December before.</summary>

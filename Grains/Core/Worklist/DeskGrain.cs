@@ -1,4 +1,3 @@
-using Grains.Organisation;
 using Storage;
 
 namespace Grains.Core;
@@ -24,7 +23,7 @@ public sealed class DeskGrain(HubDatabase database) : Grain, IDeskGrain
     /// <summary>Everybody with a post at the node, and above it up to the nearest organisation that has somebody to keep files.</summary>
     public async Task Changed(string node)
     {
-        var line = KeeperLine.Of(await database.First<string>($"select path from node where id = {node}") ?? "");
+        var line = NodePaths.Upwards(await database.First<string>($"select path from node where id = {node}") ?? "");
         var posts = await database.Query<(string Member, string Node, Role Role)>($"select member, node, role from office where node in {line} and ended_at is null");
         var above = Array.FindIndex(line, id => id != node && posts.Any(it => it.Node == id && it.Role is Role.Secretary or Role.Deputy));
         foreach (var member in posts.Where(it => above < 0 || Array.IndexOf(line, it.Node) <= above).Select(static it => it.Member).Distinct())

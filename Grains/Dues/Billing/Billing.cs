@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Dues;

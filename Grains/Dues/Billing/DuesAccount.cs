@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Dapper;
+using Grains.Organisation;
 
 namespace Grains.Dues;
 
@@ -168,6 +169,10 @@ internal sealed class DuesAccount(Payer payer, BooksMap map, HubCalendar calenda
 
         return this;
     }
+
+
+    /// <summary>See <see cref="IdentityLock"/>.</summary>
+    public bool IsLocked => Requests.Exists(static request => request is { Kind: DuesRequestKind.Identity, State: DuesRequestState.Pending or DuesRequestState.Refused });
 
     private DateTimeOffset StartOf(DateOnly month) => calendar.At(month, TimeOnly.MinValue);
 

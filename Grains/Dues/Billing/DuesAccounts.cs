@@ -1,6 +1,4 @@
 using Dapper;
-using Grains.Notifications;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Dues;

@@ -1,4 +1,3 @@
-using Grains.Admin;
 using Microsoft.Extensions.Logging;
 using Storage;
 

@@ -111,7 +111,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
         {
             if (rights.Map.FirstMonth is null)
             {
-                var checks = (await DuesLock.Checks(database, node, [])).Where(it => DuesRequests.MayDecide(rights, it));
+                var checks = (await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, []))).Where(it => DuesRequests.MayDecide(rights, it));
                 matters.AddRange(checks.Select(it => new Matter(MatterKind.Dues, node.Id, null, it.At, null)));
                 continue;
             }
@@ -138,7 +138,7 @@ public sealed class DuesDesk(HubDatabase database, BooksDirectory directory, Due
         var requests = (await database.Query<DuesRequest>($"""
             select r.*, m.name from dues_request r join member m on m.id = r.member
             where r.decided_at is null and (r.desk = {node.Id} and r.kind not in ('Base', 'Identity') or r.desk in {served} and r.kind = 'Base') order by r.at limit {Paging.Most}
-            """)).Concat(await DuesLock.Checks(database, node, paying)).Where(it => DuesRequests.MayDecide(rights, it))
+            """)).Concat(await database.Query<DuesRequest>(IdentityLock.Checks(node.Id, node.Path, paying))).Where(it => DuesRequests.MayDecide(rights, it))
             // What a member writes about a base is shown only with a recorded look.
             .Select(static it => it.Kind == DuesRequestKind.Base ? it with { Note = "" } : it).ToList();
         // It stays with the secretary too, because the finance officer who has to void it may be the one who got it wrong.

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Dues;
@@ -18,7 +18,7 @@ public enum DuesRequestKind
     Dispute,
     /// <summary>Opened by Hub after six months in a row without payment.</summary>
     Case,
-    /// <summary>Opened by Hub with a new sign-in code: see <see cref="DuesLock"/>.</summary>
+    /// <summary>Opened by Hub with a new sign-in code: see <see cref="IdentityLock"/>.</summary>
     Identity,
     /// <summary>The base of a finance officer who has no colleague to confirm it. The secretary countersigns without seeing it.</summary>
     OwnBase,
@@ -67,7 +67,7 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
             return Rulebook.Invalid;
         }
 
-        if (await DuesLock.IsOn(database, by.Member))
+        if (await IdentityLock.IsOn(database, by.Member))
         {
             return Rulebook.DuesLocked;
         }

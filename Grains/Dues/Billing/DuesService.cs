@@ -36,7 +36,7 @@ public sealed record Payee(string Id, string Name, bool Host, PayChannel[] Chann
 /// <summary>A member's dues, without the base.</summary>
 /// <param name="Elsewhere">The member pays at the branch that holds their relation.</param>
 /// <param name="Confirming">An order waits for the provider's word, or for the finance officer.</param>
-/// <param name="Locked">Amounts are left out: see <see cref="DuesLock"/>.</param>
+/// <param name="Locked">Amounts are left out: see <see cref="IdentityLock"/>.</param>
 public sealed record DuesView(
     string Name, DateOnly Month, bool Elsewhere, bool Confirming, PayChannel? LastChannel, Payee[] Payees, DuesMonthView[] Months, BillChoice[] Bills,
     IReadOnlyList<DuesReceipt> Receipts, IReadOnlyList<DuesRefund> Refunds, DuesRequest[] Requests, IReadOnlyList<DuesNotice> Notices, bool Locked = false);
@@ -66,7 +66,7 @@ public sealed class DuesService(
         var account = (await accounts.Load(by.Member, clock.Now()))!;
         var view = await View(account, by);
         // Somebody who has no dues here is not asked to get confirmed.
-        return !DuesLock.IsOn(account) ? view
+        return !account.IsLocked ? view
             : view with { Locked = view is not { Payees: [], Months: [], Receipts: [] }, Months = [], Bills = [], Receipts = [], Refunds = [], Requests = [] };
     }
 
@@ -76,7 +76,7 @@ public sealed class DuesService(
     {
         var account = (await accounts.Load(by.Member, clock.Now()))!;
         var first = month?.FirstOfMonth() ?? account.ThisMonth;
-        return new PriceView(DuesLock.IsOn(account) ? null : account.PriceOf(first), account.Map.PolicyOf(first));
+        return new PriceView(account.IsLocked ? null : account.PriceOf(first), account.Map.PolicyOf(first));
     }
 
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
@@ -205,7 +205,7 @@ public sealed class DuesService(
             by.Member);
     }
 
-    private Task<bool> IsLocked(Actor member) => DuesLock.IsOn(database, member.Member);
+    private Task<bool> IsLocked(Actor member) => IdentityLock.IsOn(database, member.Member);
 
     private Task<StoredLink?> LinkOf(UsePayLink asked) =>
         database.First<StoredLink>($"select member, last_month from dues_link where sha256 = {Hash(asked.Token)} and expires_at > {clock.Now()}");

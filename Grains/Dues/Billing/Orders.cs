@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 using Storage;
 
@@ -31,7 +30,6 @@ public sealed class Orders(
     CommandRunner commands, HubDatabase database, DuesAccounts accounts, Receipts receipts, BooksDirectory directory, Merchants merchants,
     IOptions<InboxOptions> address, HubCalendar calendar, TimeProvider clock) : IFeature
 {
-    public const string CallbackPath = "/api/payments";
     private const int Attempts = 6;
     private static readonly int[] QuerySeconds = [3, 6, 15, 60];
 
@@ -151,7 +149,7 @@ public sealed class Orders(
     private async Task<(Refusal?, Checkout?)> PageOf(Order order, Func<string, string> back, string payerAddress)
     {
         var hub = address.Value.Url;
-        var trade = new NewTrade(order.Id, order.Fen, order.Expires, new Uri(hub, $"{CallbackPath}/{order.Id}"), new Uri(hub, back(order.Id)), payerAddress);
+        var trade = new NewTrade(order.Id, order.Fen, order.Expires, new Uri(hub, $"{CallbackPaths.Payments}/{order.Id}"), new Uri(hub, back(order.Id)), payerAddress);
         var url = order.Url ?? await merchants.Call(order.Books, order.Channel, it => it.Create(trade));
         // The demo's simulator answers with a path, because each device knows the hub by another address.
         var page = url is ['/', ..] && merchants.IsSimulated(order.Books) ? trade.Return.GetLeftPart(UriPartial.Authority) + url : url;

@@ -44,8 +44,6 @@ public static class Pricing
     private const long FlatFen = 20;
     private const long BaseMost = 10_000_000_000;
 
-    public static DateOnly FirstOfMonth(this DateOnly day) => new(day.Year, day.Month, 1);
-
     /// <summary>The last day of this month, or of one so many months later.</summary>
     public static DateOnly EndOfMonth(this DateOnly day, int later = 0) => day.FirstOfMonth().AddMonths(later + 1).AddDays(-1);
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Dues;

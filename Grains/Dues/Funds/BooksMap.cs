@@ -80,7 +80,7 @@ public sealed class BooksMap((long Tree, long Settings) version, IReadOnlyList<B
 
 /// <summary>What one person may do with money.</summary>
 /// <param name="staffed">The finance officers of each organisation.</param>
-/// <param name="locked">See <see cref="DuesLock"/>.</param>
+/// <param name="locked">See <see cref="IdentityLock"/>.</param>
 public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> staffed, bool locked)
 {
     /// <summary>The person, without their posts while the account is locked.</summary>
@@ -147,7 +147,7 @@ public sealed class BooksDirectory(HubDatabase database, TimeProvider clock) : I
     /// <summary>Every officer's right to dues and funds comes from here, so this is where a locked account loses them all.</summary>
     public async Task<FundRights> RightsOf(Actor by)
     {
-        var locked = by.Offices.Length > 0 && await DuesLock.IsOn(database, by.Member);
+        var locked = by.Offices.Length > 0 && await IdentityLock.IsOn(database, by.Member);
         var map = await Map();
         // A large hub has thousands of finance officers, and a branch's secretary never needs to know them.
         var staffed = !by.Offices.Any(it => it.Role == Role.Finance || map.Find(it.Node)?.FirstMonth is not null) ? []

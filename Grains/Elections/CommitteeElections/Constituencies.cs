@@ -11,19 +11,6 @@ public sealed record Nominee(string Member, string Name);
 /// <summary>A step that needs nothing but the press of a button.</summary>
 public sealed record Proceed(string? RequestId);
 
-/// <summary>A step that needs a reason of at most 200 characters.</summary>
-public sealed record GiveReason(string? RequestId, string? Reason)
-{
-    private const int MaxLength = 200;
-
-    /// <summary>Null if the text is too long, or missing although it is required.</summary>
-    internal static string? Clean(string? typed, bool required = true)
-    {
-        var text = PlainText.Clean(typed);
-        return PlainText.CodePoints(text) > MaxLength || (required && text.Length == 0) ? null : text;
-    }
-}
-
 /// <summary>An organisation that elects or evaluates, and what one person is to it.</summary>
 public sealed record Constituency(NodeRow Node, Actor By)
 {

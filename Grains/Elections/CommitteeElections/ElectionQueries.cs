@@ -49,7 +49,7 @@ public sealed class ElectionQueries(
             return null;
         }
 
-        string[] nodes = [.. KeeperLine.Of(unit.Node.Path).Where(id => unit.IsMember || (unit.Organises && id == unit.Node.Id))];
+        string[] nodes = [.. NodePaths.Upwards(unit.Node.Path).Where(id => unit.IsMember || (unit.Organises && id == unit.Node.Id))];
         var hasCommittee = unit.Organises && await FullMembers(unit.Node) >= ElectionRules.MembersForCommittee;
         return new ElectionsView(
             unit.Node.Id, unit.Organises && await store.Running(unit.Node.Id) is null, hasCommittee ? ElectionRules.MaxSeats(unit) : 0,

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Elections;
@@ -36,7 +35,7 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
     /// <summary>Refreshes the waiting lists of the nearest officers above.</summary>
     internal async Task<Changes> TellAbove(Election election, string path, DateTimeOffset now)
     {
-        var line = KeeperLine.Of(path);
+        var line = NodePaths.Upwards(path);
         return KeeperLine.Nearest(line, above: true, await offices.Keepers(line, now, default), except: "")
             .Aggregate(new Changes(), (changes, officer) => changes.Tell(officer, ElectionNotices.Changed, election.Id));
     }

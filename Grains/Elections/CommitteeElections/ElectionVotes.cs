@@ -6,9 +6,9 @@ namespace Grains.Elections;
 /// <summary>The votes of an election in a 党员大会. The chair only says "next": what is on the ballot follows from the results so far.</summary>
 public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 {
-    public const string Method = "election.method";
-    public const string Ballot = "election.ballot";
-    public const string Reduce = "election.reduce";
+    public const string Method = VoteTopics.ElectionMethod;
+    public const string Ballot = VoteTopics.ElectionBallot;
+    public const string Reduce = VoteTopics.ElectionReduce;
     private static readonly string[] Topics = [Method, Ballot, Reduce];
 
     public bool Handles(string topic) => Topics.Contains(topic);

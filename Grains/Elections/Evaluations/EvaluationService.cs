@@ -1,8 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Elections;

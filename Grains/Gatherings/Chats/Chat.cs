@@ -1,22 +1,8 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Journal;
 
 namespace Grains.Gatherings;
-
-/// <summary>
-/// The one chat of a branch, a group, a virtual branch or a life group, for everyone who takes part there: a room that
-/// never closes, with a roster that is the membership of the moment (ADR 18). Its id follows from its node's.
-/// </summary>
-public static class Chat
-{
-    private const string Prefix = "chat-";
-
-    public static bool Is(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
-    public static string IdOf(string node) => Prefix + node;
-    internal static string NodeOf(string chat) => chat[Prefix.Length..];
-}
 
 /// <summary>Limits of a chat; all others are those of a room.</summary>
 public static class ChatLimits
@@ -24,11 +10,6 @@ public static class ChatLimits
     /// <summary>Entries that an activation reads of the log; older ones are read when something is done to them.</summary>
     public const int Tail = 500;
     public static readonly TimeSpan NoticeLongest = TimeSpan.FromDays(366);
-    public const int FileNameLength = 120;
-    /// <summary>50 MB.</summary>
-    public const long FileMost = 50L * 1024 * 1024;
-    /// <summary>5 GB for all that was sent in one chat.</summary>
-    public const long AllMost = 5L * 1024 * 1024 * 1024;
 }
 
 /// <summary>A chat as the activation finds it that has just taken the fence.</summary>

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -20,7 +19,7 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
             secret = (await Secret(gathering))!;
         }
 
-        return ClassRules.Code(secret, clock.Now());
+        return RollingCode.Code(secret, clock.Now());
     }
 
     /// <summary>Null if the code is the one on the screen.</summary>
@@ -52,7 +51,7 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
                 return Rulebook.HallTries;
             }
 
-            if (Enumerable.Range(0, accepted).Any(back => ClassRules.IsCode(secret, code, now.AddSeconds(-back * ClassRules.CodeSeconds))))
+            if (Enumerable.Range(0, accepted).Any(back => RollingCode.IsCode(secret, code, now.AddSeconds(-back * RollingCode.CodeSeconds))))
             {
                 return null;
             }

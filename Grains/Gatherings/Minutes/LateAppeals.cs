@@ -1,5 +1,4 @@
 using Grains.Organisation;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -24,9 +23,9 @@ public sealed class LateAppeals(HubDatabase database, OfficeService offices, Wor
         foreach (var appeal in waiting.Where(it => DueAt(it.At) <= now))
         {
             RoomCommand[] escalate = [new EscalateAppeal(Hub, appeal.Seq)];
-            await (Topic.Is(appeal.Gathering)
+            await (Threads.IsTopic(appeal.Gathering)
                 ? grains.GetGrain<IReflectionsGrain>(appeal.Gathering).Submit(node: "", escalate) : grains.GetGrain<IGatheringGrain>(appeal.Gathering).Submit(node: "", escalate));
-            var line = KeeperLine.Of(appeal.Path);
+            var line = NodePaths.Upwards(appeal.Path);
             foreach (var officer in KeeperLine.Nearest(line, true, await offices.Keepers([.. line], now, cancellation), appeal.Member))
             {
                 grains.Tell(officer, new Notice(NoticeKinds.Moderation, appeal.Gathering));

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Storage;
 using Storage.Journal;
 

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage.Journal;
 
@@ -125,7 +124,7 @@ internal sealed class Draft(string gathering, long fence, long head, DateTimeOff
         [
             .. _facts,
             .. Told.Where(member => !IsTrial && !Guests.IsGuest(member) && !Bots.IsBot(member))
-                .Select(member => new Word(member, Urgency.Soon, at)),
+                .Select(member => PlanFact.May(new Word(member, Urgency.Soon, at).Line)),
             .. Terms is null ? [] : new IRoomFact[] { Terms },
         ],
     };

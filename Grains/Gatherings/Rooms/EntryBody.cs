@@ -24,7 +24,6 @@ internal sealed record EntryBody(
 /// <summary>JSON as stored: camelCase, nothing written for null, Chinese as it is.</summary>
 [JsonSerializable(typeof(EntryBody))]
 [JsonSerializable(typeof(MinutesBody))]
-[JsonSerializable(typeof(ConsultationBody))]
 [JsonSerializable(typeof(PollForm))]
 [JsonSerializable(typeof(Proceedings))]
 [JsonSerializable(typeof(int[]))]

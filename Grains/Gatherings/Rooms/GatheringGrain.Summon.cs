@@ -107,7 +107,7 @@ internal sealed partial class GatheringGrain
     private static bool IsRepeat(MinutesVersion latest, Actor by, int version, string note, string why) =>
         latest.SignedBy == by.Member && latest.Version == version + 1 && latest.Body.Remarks == note && (latest.Reason ?? "") == why;
 
-    private static bool IsGatheringId(string id) => id.Length == 24 && id.StartsWith("g-", StringComparison.Ordinal) && Room.IsClientId(id);
+    private static bool IsGatheringId(string id) => id.Length == 24 && id.StartsWith("g-", StringComparison.Ordinal) && RequestId.IsValid(id);
 
     private void Announce(string kind, Room room) =>
         GrainFactory.GetGrain<IGatewayDirectoryGrain>(IGatewayDirectoryGrain.Key)

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 using Storage.Journal;
@@ -126,7 +125,7 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideDecision(Decide decide, Draft draft)
     {
-        if (!IsClientId(decide.ClientId))
+        if (!RequestId.IsValid(decide.ClientId))
         {
             return Refuse(Rulebook.PostClientId);
         }

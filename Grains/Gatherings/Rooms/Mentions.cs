@@ -1,5 +1,4 @@
 using System.Buffers;
-using Grains.Notifications;
 
 namespace Grains.Gatherings;
 

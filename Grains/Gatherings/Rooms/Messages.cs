@@ -54,7 +54,7 @@ internal sealed partial class Room
 
     internal RoomAnswer DecidePost(Post post, Draft draft)
     {
-        if (!IsClientId(post.ClientId))
+        if (!RequestId.IsValid(post.ClientId))
         {
             return Refuse(Rulebook.PostClientId);
         }
@@ -94,7 +94,7 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideEdit(Edit edit, Draft draft)
     {
-        if (!IsClientId(edit.ClientId))
+        if (!RequestId.IsValid(edit.ClientId))
         {
             return Refuse(Rulebook.PostClientId);
         }

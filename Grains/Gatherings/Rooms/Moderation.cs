@@ -1,6 +1,4 @@
 using Grains.Organisation;
-using Grains.Study;
-using Grains.Supervision;
 
 namespace Grains.Gatherings;
 

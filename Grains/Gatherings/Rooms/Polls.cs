@@ -73,7 +73,7 @@ public sealed record PollForm(
     public PollForm? Checked()
     {
         var form = this with { Granted = 0, Title = PlainText.Clean(Title), Options = [.. Options.Select(o => PlainText.Clean(o))] };
-        var good = Room.IsClientId(Id)
+        var good = RequestId.IsValid(Id)
             && PlainText.CodePoints(form.Title) is > 0 and <= RoomLimits.PollTitleCodePoints
             && form.Options.Length is >= 2 and <= RoomLimits.PollOptionsMost
             && form.Options.All(static o => PlainText.CodePoints(o) is > 0 and <= RoomLimits.PollOptionCodePoints)
@@ -121,28 +121,6 @@ public sealed record PollDraft(string Poll, PollForm? Form) : IRoomFact
             insert into prepared_poll (gathering, poll, form) values ({gathering}, {Poll}, {PollJson.Write(Form)})
             on conflict (gathering, poll) do update set form = excluded.form
             """);
-}
-
-/// <summary>
-/// A member has voted by name: one row per (poll, member). A second ballot takes the place of the first in an opinion poll.
-/// Without choices it is one of <see cref="SecretTally.Receipts"/>, and names nobody.
-/// </summary>
-/// <param name="Id">The device's own id of the ballot, so that a retry is told from a second ballot.</param>
-public sealed record Ballot(string Poll, string Member, string Id, int[]? Choices);
-
-/// <summary>
-/// All choices of an anonymous poll, absolute. One row a poll, replaced whole by every batch of ballots, so that no key,
-/// order, time or row version says which ballot brought which choice; sealed, so that comparing two states of it does not
-/// either.
-/// </summary>
-/// <param name="Counts">Null when it is written: the poll is closed, its row and its key go. Null when it is read: the key was lost, and the counts with it.</param>
-public sealed record BallotCount(string Poll, int[]? Counts)
-{
-    /// <summary>
-    /// For a seal that other rows of its commit rely on. One with a new key counts only once that key is stored, which on SQLite
-    /// is after the commit.
-    /// </summary>
-    public bool KeepsKey { get; init; }
 }
 
 /// <summary>A member's own vote, told to nobody else; without choices where the poll is anonymous.</summary>
@@ -246,7 +224,7 @@ internal sealed partial class Room
 
     internal RoomAnswer DecideVote(Vote vote, Draft draft)
     {
-        if (!IsClientId(vote.ClientId))
+        if (!RequestId.IsValid(vote.ClientId))
         {
             return Refuse(Rulebook.PostClientId);
         }

@@ -70,7 +70,7 @@ internal sealed partial class Room
 {
     internal RoomAnswer DecideAsk(AskQuestion ask, Draft draft)
     {
-        if (!IsClientId(ask.ClientId))
+        if (!RequestId.IsValid(ask.ClientId))
         {
             return Refuse(Rulebook.PostClientId);
         }

@@ -1,6 +1,3 @@
-using Grains.Elections;
-using Grains.Registry;
-
 namespace Grains.Gatherings;
 
 /// <summary>Business that takes several votes keeps a meeting open between them, also past its planned end.</summary>
@@ -22,14 +19,14 @@ internal sealed partial class Room
         }
 
         var leadsOn = _lastVote.Vote is { State: VoteState.Closed }
-            and ({ Topic: Exclusions.Topic } or { Topic: BranchVotes.Conversion or BranchVotes.Extension, Passed: false });
+            and ({ Topic: Exclusions.Topic } or { Topic: VoteTopics.Conversion or VoteTopics.Extension, Passed: false });
         return leadsOn && now < _lastVote.ChangedAt + RoomLimits.NextVoteWithin;
     }
 
     private void NoteVote(VoteRecord vote, DateTimeOffset at)
     {
         _lastVote = (vote, vote.Id == _lastVote.Vote?.Id ? _lastVote.OpenedAt : at, at);
-        if (vote.Topic is ElectionVotes.Method or ElectionVotes.Ballot or ElectionVotes.Reduce)
+        if (vote.Topic is VoteTopics.ElectionMethod or VoteTopics.ElectionBallot or VoteTopics.ElectionReduce)
         {
             RunningElection = vote.Subject;
         }

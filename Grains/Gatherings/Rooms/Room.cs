@@ -1,6 +1,4 @@
-using Grains.Notifications;
 using Grains.Organisation;
-using Grains.Supervision;
 
 namespace Grains.Gatherings;
 

@@ -1,5 +1,3 @@
-using Grains.Study;
-
 namespace Grains.Gatherings;
 
 /// <summary>
@@ -114,7 +112,4 @@ internal sealed partial class Room
     }
 
     private static RoomAnswer Refuse(Refusal refusal) => new(refusal);
-
-    internal static bool IsClientId(string? id) =>
-        id is { Length: > 0 and <= RoomLimits.ClientIdLength } && id.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '_');
 }

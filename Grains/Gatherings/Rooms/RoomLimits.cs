@@ -3,12 +3,11 @@ namespace Grains.Gatherings;
 /// <summary>Limits of a room (features.md "Limits", design §5). Those a tenant may change are in <see cref="RoomOptions"/>.</summary>
 public static class RoomLimits
 {
-    public const int TextCodePoints = 2_000;
+    public const int TextCodePoints = PlainText.MaxMessage;
     public const int TopicCodePoints = 100;
     public const int PlaceCodePoints = 100;
     public const int DecisionCodePoints = 500;
     public const int ReasonCodePoints = 200;
-    public const int ClientIdLength = 64;
     public const int SlowSecondsMost = 60;
     public const int BatchCommands = 256;
     /// <summary>Messages that a snapshot carries.</summary>
@@ -16,9 +15,6 @@ public static class RoomLimits
     public const int ReplyDepth = 4;
     /// <summary>UTF-16 units that a reply carries of what it answers, and that the minutes quote of a post.</summary>
     public const int QuoteLength = 120;
-    /// <summary>Seconds of a voice message.</summary>
-    public const int ClipSeconds = 60;
-    public const int VideoSeconds = 300;
     public const int RosterPage = 200;
     /// <summary>Polls of one gathering, prepared ones included.</summary>
     public const int PollsMost = 50;

@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Gatherings;
 
 /// <summary>

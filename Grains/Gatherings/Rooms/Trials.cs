@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Gatherings;
 
 /// <summary>试开: a real gathering that counts for nothing while it runs, and whose records go with its end.</summary>

@@ -180,7 +180,7 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
             var from = known.GetValueOrDefault(room);
             var entries = await log.Entries($"gathering = {room} and seq > {from} order by seq limit {Part}", cancellation);
             var isGathering = gatherings.TryGetValue(room, out var gathering);
-            string[] places = isGathering ? [gathering.Node, Gatherings] : StudyRules.IsItem(room) ? [Items] : [room];
+            string[] places = isGathering ? [gathering.Node, Gatherings] : Threads.IsStudyItem(room) ? [Items] : [room];
             foreach (var entry in entries)
             {
                 // A changed message takes the place that it has.

@@ -110,7 +110,7 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
     private async Task<Func<SearchCandidate, There?>> Read(Actor by, Dictionary<string, OwnChat> own, IReadOnlyList<SearchCandidate> found, CancellationToken cancellation)
     {
         var (now, ids, rooms) = (clock.GetUtcNow(), found.Select(static it => it.Id).ToArray(), found.Select(static it => it.Place).Distinct().ToArray());
-        var items = await readers.Readable(by, [.. rooms.Where(StudyRules.IsItem)], cancellation);
+        var items = await readers.Readable(by, [.. rooms.Where(Threads.IsStudyItem)], cancellation);
         var articles = (await database.Query<(string Item, string Body)>($"""
             select t.item, t.body from study_text t join study_item i on i.id = t.item and i.version = t.version
             where i.id in {found.Where(static it => it.Seq == 0).Select(static it => it.Place).ToArray()}

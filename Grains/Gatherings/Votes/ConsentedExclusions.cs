@@ -1,4 +1,4 @@
-using Grains.Cases;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Gatherings;

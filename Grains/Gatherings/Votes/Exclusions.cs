@@ -110,7 +110,7 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
     // What a meeting decides before it elects, such as the method, does not fix the election's base.
     private async Task<bool> IsTooLate(Meeting meeting)
     {
-        if (meeting.Votes.Any(static vote => vote.Topic == ElectionVotes.Ballot))
+        if (meeting.Votes.Any(static vote => vote.Topic == VoteTopics.ElectionBallot))
         {
             return true;
         }

@@ -4,7 +4,7 @@ namespace Grains.Gatherings;
 public static class Gates
 {
     /// <summary>With fewer voters present, or fewer ballots, a secret vote on phones would hardly be secret.</summary>
-    public const int FewestOnPhones = 5;
+    public const int FewestOnPhones = SecretBoxes.MinVoters;
 
     /// <summary>Bounds every typed number, so that no sum overflows.</summary>
     public const int MostVoters = 1_000_000;

@@ -1,7 +1,4 @@
 using System.Text.Json.Serialization;
-using Grains.Notifications;
-using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -86,7 +83,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             """, cancellation);
 
     private static Changes Tell(IEnumerable<string> members, GatheringCharter charter) => members.Aggregate(
-        new Changes().TellDesk(charter.Node), (changes, member) => changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, PersonalDuties.Notice, member));
+        new Changes().TellDesk(charter.Node), (changes, member) => changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member));
 
     private static Refusal? Check(EnterLate asked, DateTimeOffset now) =>
         asked.Type is GatheringType.Flash or GatheringType.JointActivity ? Rulebook.LateKind

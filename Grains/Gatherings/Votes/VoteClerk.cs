@@ -1,5 +1,3 @@
-using Grains.Registry;
-
 namespace Grains.Gatherings;
 
 /// <summary>
@@ -69,7 +67,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
     }
 
     private static Refusal? AskOpen(Room room, VoteRequest asked) =>
-        !Room.IsClientId(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RoomLimits.ClientIdLength } ? Rulebook.Invalid
+        !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength } ? Rulebook.Invalid
         : !room.TakesVotes ? Rulebook.NotOpen
         : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? Rulebook.VoteTitle
         : room.Votes.Open is not null ? Rulebook.VoteRunning
@@ -160,7 +158,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         else if (announced is null && asked.On)
         {
             var offers = await Offers(MeetingOf(room, draft.At));
-            if (Array.Find(offers, one => one.Subject == asked.Subject && one.Topic is BranchVotes.Admission or BranchVotes.Conversion) is not { } vote)
+            if (Array.Find(offers, one => one.Subject == asked.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion) is not { } vote)
             {
                 return Rulebook.VoteTopic;
             }

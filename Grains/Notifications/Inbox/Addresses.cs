@@ -6,21 +6,10 @@ using Storage;
 
 namespace Grains.Notifications;
 
-/// <summary>A code that was typed correctly.</summary>
-public sealed record RightCode(string Member, Way Channel, string Address, DateTimeOffset SentAt)
-{
-    /// <summary>Belongs in the transaction of whatever the code allows. It changes a row only the first time.</summary>
-    internal Sql Spend => $"""
-        update address_code set tries = {Addresses.TriesMost + 1}
-        where member = {Member} and channel = {Channel} and at = {SentAt} and tries <= {Addresses.TriesMost}
-        """;
-}
-
 /// <summary>People show that an address is theirs by typing back a code that was sent there.</summary>
 public sealed class Addresses(
     HubDatabase database, CommandRunner commands, Mail mail, Sms sms, MessagePolicies policies, HubCalendar calendar, TimeProvider clock) : IFeature
 {
-    internal const int TriesMost = 5;
     private static readonly TimeSpan Life = TimeSpan.FromMinutes(5);
     private static readonly (int Most, TimeSpan Within)[] Limits = [(1, TimeSpan.FromMinutes(1)), (5, TimeSpan.FromHours(1)), (10, TimeSpan.FromDays(1))];
 
@@ -96,7 +85,7 @@ public sealed class Addresses(
             """) is { } asked
         && asked.At > clock.Now() - Life
         && await database.Execute($"""
-            update address_code set tries = tries + 1 where member = {member} and channel = {channel} and at = {asked.At} and tries < {TriesMost}
+            update address_code set tries = tries + 1 where member = {member} and channel = {channel} and at = {asked.At} and tries < {RightCode.MaxTries}
             """) > 0
         && Hash(member, code?.Trim() ?? "") == asked.Hash ? new RightCode(member, channel, asked.Address, asked.At) : null;
 

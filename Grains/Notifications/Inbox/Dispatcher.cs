@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Admin;
 using Grains.Cases;
 using Grains.Dues;
 using Grains.Gatherings;

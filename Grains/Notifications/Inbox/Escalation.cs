@@ -1,27 +1,6 @@
-namespace Grains.Notifications;
+using Grains.Organisation;
 
-/// <summary>How soon a line leaves the hub. The names are stored.</summary>
-public enum Urgency
-{
-    /// <summary>At once: a summons. Lapses with its gathering.</summary>
-    Now,
-    /// <summary>As <see cref="Soon"/>, but about a gathering that is planned: at its opening the summons takes its place.</summary>
-    Meeting,
-    /// <summary>If still unread after <see cref="Escalation.SoonAfter"/>: an answer, a message that was hidden, a term that ended. Lapses after three days.</summary>
-    Soon,
-    /// <summary>With the others of its kind on the morning of the next working day. After that day it rings no more.</summary>
-    Digest,
-    /// <summary>At once and at any hour: a new sign-in code. Lapses after a day.</summary>
-    Security,
-    /// <summary>At once, but nobody is woken: what operators have to look at, a booking that was cancelled, a slot that is free. Lapses after a day.</summary>
-    Alarm,
-    /// <summary>It waits in the hub.</summary>
-    Never,
-    /// <summary>At once and at any hour, unless a page that is open shows it: what an organisation has to tell everybody. Lapses after two days.</summary>
-    Emergency,
-    /// <summary>At a time that the member chose, even in quiet hours. Lapses after ten minutes.</summary>
-    Chosen,
-}
+namespace Grains.Notifications;
 
 /// <summary>When nobody's phone rings, by the hub's calendar. The start is included, the end is not.</summary>
 public readonly record struct QuietHours(TimeOnly From, TimeOnly Until)
@@ -81,7 +60,7 @@ internal static class Escalation
     public static readonly TimeSpan SoonAfter = TimeSpan.FromMinutes(10);
     public const int GatheringMost = 3;
     /// <summary>Unless the organisation has decided otherwise.</summary>
-    public const int FoundersMost = 2;
+    public const int FoundersMost = MessagePolicy.UsualFounded;
     /// <summary>Between two messages to one person: 企业微信 drops silently what goes beyond 30 a minute.</summary>
     public static readonly TimeSpan Apart = TimeSpan.FromSeconds(3);
     private static readonly TimeOnly DigestAt = new(8, 30);

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Dapper;
-using Grains.Admin;
 using Microsoft.Extensions.Logging;
 using StandardWebhooks;
 using Storage;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Grains.Admin;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;

@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
-using Grains.Admin;
 using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;

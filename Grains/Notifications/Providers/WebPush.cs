@@ -7,7 +7,6 @@ using System.Security.Cryptography;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Dapper;
-using Grains.Admin;
 using Grains.Organisation;
 using Lib.Net.Http.WebPush;
 using Lib.Net.Http.WebPush.Authentication;

@@ -1,7 +1,5 @@
 using System.Data.Common;
 using Dapper;
-using Grains.Dues;
-using Grains.Notifications;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
@@ -161,7 +159,7 @@ public sealed class AccountService(HubDatabase database) : IFeature
                 await transaction.Execute($"delete from slip where member = {member}");
                 // The phone may be what was lost or stolen.
                 await transaction.Execute($"delete from contact where member = {member} and channel = {Way.Sms}");
-                await DuesLock.AfterNewCodes(database, transaction, [member], record.Actor, record.At);
+                await IdentityLock.AfterNewCodes(database, transaction, [member], record.Actor, record.At);
                 return await ShutOut(connection, transaction, member, record, cancellation);
             },
             cancellation);

@@ -1,7 +1,5 @@
 using System.Data.Common;
 using Dapper;
-using Grains.Dues;
-using Grains.Notifications;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
@@ -160,7 +158,7 @@ public sealed class Identities(HubDatabase database, CommandRunner commands, IOr
         if (member is { EnteredBy: { } officer, IsLate: true })
         {
             // As with a code: the officer may have entered their own.
-            await DuesLock.AfterNewCodes(database, transaction, [member.Id], officer, now);
+            await IdentityLock.AfterNewCodes(database, transaction, [member.Id], officer, now);
             await transaction.Execute(new Word(member.Id, Urgency.Security, now).Line);
         }
 

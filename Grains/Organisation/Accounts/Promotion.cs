@@ -1,5 +1,3 @@
-using Grains.Dues;
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Organisation;
@@ -18,7 +16,7 @@ internal static class Promotion
 
         // So may the password, where nobody has confirmed who used the officer's code. It takes a new code, which now comes from above.
         // A post of work beside that officer opens nothing that they don't have; dues stay locked anyway.
-        var doubtful = Below(DuesLock.Issuer(member), orBeside: !Rights.IsPostOfWork(role));
+        var doubtful = Below(IdentityLock.Issuer(member), orBeside: !Rights.IsPostOfWork(role));
         return entered
             .May($"delete from slip where member = {member}")
             .May($"update credential set must_change = 1, code_until = 0 where member = {member} and {doubtful}")

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;

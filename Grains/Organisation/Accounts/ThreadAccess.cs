@@ -1,12 +1,11 @@
 using Dapper;
-using Grains.Dues;
 using Storage;
 
 namespace Grains.Organisation;
 
 /// <summary>
 /// Keeps consultations and cases from the officer who made an account or handed out its code, and so may be the one using it.
-/// The doubt is the one that locks dues (<see cref="DuesLock"/>), and the same confirmation ends it.
+/// The doubt is the one that locks dues (<see cref="IdentityLock"/>), and the same confirmation ends it.
 /// </summary>
 internal sealed class ThreadAccess
 {
@@ -32,9 +31,9 @@ internal sealed class ThreadAccess
     {
         string[] everybody = [.. people.Distinct()];
         var doubts = await database.Query<Doubt>($"""
-            select r.member, r.barred as issuer, r.at, case when r.state = 'Refused' or {DuesLock.IsReset} then 1 else 0 end as is_reset
+            select r.member, r.barred as issuer, r.at, case when r.state = 'Refused' or {IdentityLock.IsReset} then 1 else 0 end as is_reset
             from dues_request r join member m on m.id = r.member left join credential c on c.member = r.member
-            where r.member in {everybody} and {DuesLock.Locks} order by r.at desc
+            where r.member in {everybody} and {IdentityLock.Locks} order by r.at desc
             """, cancellation);
         var admitted = await database.Query<(string, string, DateTimeOffset)>(
             $"select thread, member, at from thread_reader where thread in {threads}", cancellation);
@@ -46,7 +45,7 @@ internal sealed class ThreadAccess
 
     /// <summary>Whether the account has had no unconfirmed code since that moment.</summary>
     public static Sql IsInSameHands(string member, Sql since) =>
-        $"not exists (select 1 from dues_request code where code.member = {member} and {DuesLock.Locks} and code.at > {since})";
+        $"not exists (select 1 from dues_request code where code.member = {member} and {IdentityLock.Locks} and code.at > {since})";
 
     /// <summary>Whether an unconfirmed code has come after one of the member's own consultations or cases.</summary>
     public static async Task<bool> WithholdsAny(HubDatabase database, string member) => await database.First<long>($"""

@@ -126,7 +126,7 @@ public sealed partial class DistrictKeeper(
                 $"district (path, alone, touched_at)", touched.Select(DistrictOf).OfType<string>().Union(cut.Except(stored).Select(static it => it.Key)),
                 path => $"{path}, {cut[path]}, {now}", $"on conflict (path) do update set touched_at = excluded.touched_at"));
 
-        string? DistrictOf(string? path) => path is null || cut.ContainsKey(path) ? path : DistrictOf(TreeRules.Above(path));
+        string? DistrictOf(string? path) => path is null || cut.ContainsKey(path) ? path : DistrictOf(NodePaths.Above(path));
     }
 
     /// <summary>Each node with a very large subtree is a district by itself; each other node right below it is one with its subtree.</summary>
@@ -135,7 +135,7 @@ public sealed partial class DistrictKeeper(
         // Dissolved nodes stay in their district, because past periods count them.
         var paths = await database.Query<string>($"select path from node order by path");
         var wide = paths.Where((path, at) => WideFrom <= paths.Count - at && paths[at + WideFrom - 1].StartsWith(path, StringComparison.Ordinal)).ToHashSet();
-        return paths.Where(path => wide.Contains(path) || (wide.Count > 0 && TreeRules.Above(path) is { } above && wide.Contains(above))).ToDictionary(static it => it, wide.Contains);
+        return paths.Where(path => wide.Contains(path) || (wide.Count > 0 && NodePaths.Above(path) is { } above && wide.Contains(above))).ToDictionary(static it => it, wide.Contains);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Counting districts was cut off and goes on: {Fault}")]

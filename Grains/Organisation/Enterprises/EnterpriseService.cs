@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Grains.Supervision;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -50,7 +49,7 @@ public sealed class EnterpriseService(
         var fields = Fields.Of(asked.Name, asked.Region, asked.Industry, asked.Staff) with { Kind = asked.Kind, Large = asked.Large };
         return tree.Run(by, asked.RequestId, EnterpriseActions.Register, $"register {asked.Id} {asked.Node} {fields}", async change =>
         {
-            if (!Room.IsClientId(asked.Id))
+            if (!RequestId.IsValid(asked.Id))
             {
                 return Rulebook.Invalid;
             }

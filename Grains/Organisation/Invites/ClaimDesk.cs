@@ -42,7 +42,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
         [
             .. (await Judged(officer, path, now)).Select(it => new Matter(MatterKind.Claim, it.Claim.Id, it.Claim.Name, it.Claim.At, null)
             {
-                To = $"/org/invite?node={KeeperLine.Of(path)[0]}",
+                To = $"/org/invite?node={NodePaths.Upwards(path)[0]}",
             }),
         ]);
 
@@ -84,7 +84,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
                 case when exists (select 1 from member m where m.phone = c.phone) then 1 else 0 end as is_phone_known
             from account_claim c join node n on n.id = c.node
             where c.state = 'Waiting' and c.until > {now}
-                and (n.id in {KeeperLine.Of(path)} or (n.path > {path} and n.path < {Paths.End(path)}))
+                and (n.id in {NodePaths.Upwards(path)} or (n.path > {path} and n.path < {Paths.End(path)}))
             order by c.at, c.id
             """);
         if (claims.Count == 0)
@@ -106,7 +106,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
     private Task<IReadOnlyList<Claimable>> Meant(IReadOnlyList<WaitingClaim> claims, DateTimeOffset now)
     {
         var top = claims.MinBy(static it => it.Path.Length)!.Path;
-        top = claims.All(it => it.Path.StartsWith(top, StringComparison.Ordinal)) ? top : $"/{KeeperLine.Of(top)[^1]}/";
+        top = claims.All(it => it.Path.StartsWith(top, StringComparison.Ordinal)) ? top : $"/{NodePaths.Upwards(top)[^1]}/";
         string[] names = [.. claims.Select(static it => it.Name).Distinct()], phones = [.. claims.Select(static it => it.Phone).Distinct()];
         return database.Query<Claimable>($"""
             select m.id, m.name, m.phone, n.path, n.name as branch, case when {HasPost($"m.id", now)} then 1 else 0 end as has_post,

@@ -8,7 +8,7 @@ public sealed class InvitationNews(HubDatabase database) : IFeature
     /// <summary>To those who keep the files at the node of this path, above it and below it.</summary>
     internal async Task<Changes> Around(string path)
     {
-        var line = KeeperLine.Of(path);
+        var line = NodePaths.Upwards(path);
         var keepers = await database.Query<Keeper>($"""
             select o.node, o.member from office o join node n on n.id = o.node
             where o.role in ('Secretary', 'Deputy', 'Organisation') and o.ended_at is null

@@ -1,5 +1,3 @@
-using Grains.Dues;
-
 namespace Grains.Organisation;
 
 /// <summary>The one way in which an invitation opens an account.</summary>
@@ -24,7 +22,7 @@ internal static class Joining
                     and not {SignedIn.Ever($"{member}")}
                 """)
             .May($"delete from slip where member = {member}");
-        return officer is null ? changes : changes.Then(DuesLock.AfterInvitation(member, officer, now));
+        return officer is null ? changes : changes.Then(IdentityLock.AfterInvitation(member, officer, now));
     }
 }
 

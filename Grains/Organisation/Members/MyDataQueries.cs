@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Dapper;
-using Grains.Dues;
 using Storage;
 
 namespace Grains.Organisation;
@@ -462,7 +461,7 @@ public sealed class MyDataQueries(HubDatabase database) : IFeature
     public async IAsyncEnumerable<object?[]> ReadAsync(
         MyDataPart part, string member, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var locked = part.Key.Contains("dues", StringComparison.OrdinalIgnoreCase) && await DuesLock.IsOn(database, member);
+        var locked = part.Key.Contains("dues", StringComparison.OrdinalIgnoreCase) && await IdentityLock.IsOn(database, member);
         locked |= part.Key is "consultations" or "consultationEntries" or "threadReaders" or "cases" or "caseTexts" or "caseAnswers"
             && await ThreadAccess.WithholdsAny(database, member);
         using var lease = await database.ReadAsync(cancellation);

@@ -1,5 +1,3 @@
-using Grains.Gatherings;
-
 namespace Grains.Organisation;
 
 /// <summary>What a member's devices share, and nobody else ever sees. Times are when it was last changed.</summary>
@@ -36,7 +34,7 @@ public sealed record OwnMark([property: Id(0)] string Place, [property: Id(1)] l
 public static class OwnLimits
 {
     public const int DraftsMost = 50;
-    public const int DraftCodePoints = RoomLimits.TextCodePoints;
+    public const int DraftCodePoints = PlainText.MaxMessage;
     public static readonly TimeSpan DraftAge = TimeSpan.FromDays(30);
     public const int MutedMost = 200;
     public const int MarksMost = 200;

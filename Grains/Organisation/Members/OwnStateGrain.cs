@@ -1,6 +1,3 @@
-using Grains.Gatherings;
-using Grains.Study;
-
 namespace Grains.Organisation;
 
 /// <summary>
@@ -14,7 +11,7 @@ internal sealed class OwnStateGrain([PersistentState("own")] IPersistentState<Ow
 
     public Task<Refusal?> Draft(string place, string text)
     {
-        var refusal = !(IsPlace(place, "g-", "q-", "s-", Topic.Prefix) || Chat.Is(place)) ? Rulebook.Invalid
+        var refusal = !(IsPlace(place, "g-", "q-", "s-", Threads.TopicPrefix) || Chat.Is(place)) ? Rulebook.Invalid
             : PlainText.CodePoints(text) > OwnLimits.DraftCodePoints ? Rulebook.PostTooLong
             : null;
         if (refusal is not null || text == (Fresh(held.State.Drafts).FirstOrDefault(draft => draft.Place == place)?.Text ?? ""))

@@ -1,5 +1,3 @@
-using Grains.Cases;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Organisation;

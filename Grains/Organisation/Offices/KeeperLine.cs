@@ -3,8 +3,6 @@ namespace Grains.Organisation;
 /// <summary>Who is to hear of something that waits for a decision: the nearest organisation that can take it, not everyone above.</summary>
 internal static class KeeperLine
 {
-    /// <summary>Ids from a node of this path up to the root.</summary>
-    public static string[] Of(string path) => [.. path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()];
 
     /// <summary>
     /// Members who keep the files of the nearest node on which somebody other than <paramref name="except"/> does.

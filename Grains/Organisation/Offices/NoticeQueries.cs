@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Registry;
 using Storage;
 using Storage.Queries;

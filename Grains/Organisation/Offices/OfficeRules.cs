@@ -1,5 +1,3 @@
-using Grains.Elections;
-
 namespace Grains.Organisation;
 
 /// <summary>Who may hold which post, and who gives it: pure.</summary>

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Dues;
-using Grains.Notifications;
 using Grains.Supervision;
 using Storage;
 
@@ -59,7 +57,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
         var reason = PlainText.Clean(asked.Reason) is { Length: > 0 } given ? given : null;
         return Change(OfficeActions.Appoint, node, holder!.Member, asked.Role!.Value)
             .Then(Promotion.Of(holder.Member, node, asked.Role.Value))
-            .Then(DuesLock.AfterAppointment(holder.Member, by.Member, now))
+            .Then(IdentityLock.AfterAppointment(holder.Member, by.Member, now))
             .May(Expire(node, asked.Role.Value, now))
             .Must($"""
                 insert into office (member, node, role, since, until, appointed_by, reason)
@@ -103,14 +101,14 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
             return;
         }
 
-        var keepers = await Keepers([.. over.SelectMany(static term => KeeperLine.Of(term.Path)).Distinct()], now, cancellation);
+        var keepers = await Keepers([.. over.SelectMany(static term => NodePaths.Upwards(term.Path)).Distinct()], now, cancellation);
         await Task.WhenAll(over.Select(term =>
         {
             var change = Change(OfficeActions.Expired, term.Node, term.Member, term.Role).Must($"""
                 update office set ended_at = until, ended_why = 'expired'
                 where member = {term.Member} and node = {term.Node} and role = {term.Role} and since = {term.Since} and ended_at is null
                 """).May(new Word(term.Member, Urgency.Soon, term.Until).Line);
-            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(term.Path), above: !Rights.IsPostOfWork(term.Role), keepers, term.Member))
+            foreach (var member in KeeperLine.Nearest(NodePaths.Upwards(term.Path), above: !Rights.IsPostOfWork(term.Role), keepers, term.Member))
             {
                 change.Tell(member, NoticeKinds.Offices, term.Node);
             }

@@ -27,7 +27,7 @@ public sealed class Responsible(HubDatabase database) : IFeature
     public async Task<Leaders> Along(IEnumerable<string> paths, DateTimeOffset now, CancellationToken cancellation = default) =>
         new((await database.Query<(string Node, string Member, bool IsSecretary)>($"""
             select o.node, o.member, case when o.role = 'Secretary' then 1 else 0 end from office o
-            where o.node in {paths.SelectMany(KeeperLine.Of).Distinct().ToArray()} and {Leads(now)} order by o.since, o.member
+            where o.node in {paths.SelectMany(NodePaths.Upwards).Distinct().ToArray()} and {Leads(now)} order by o.since, o.member
             """, cancellation)).ToLookup(static it => it.Node, static it => (it.Member, it.IsSecretary)));
 
     /// <summary>Whether the post <c>o</c> is a secretary's or deputy's that is still held.</summary>
@@ -38,13 +38,13 @@ public sealed class Responsible(HubDatabase database) : IFeature
 public sealed class Leaders(ILookup<string, (string Member, bool IsSecretary)> posts)
 {
     /// <summary>Who has to act for the node of this path.</summary>
-    public string[] Acting(string path) => Nearest(KeeperLine.Of(path));
+    public string[] Acting(string path) => Nearest(NodePaths.Upwards(path));
 
     /// <summary>Who has to act for the level above it.</summary>
-    public string[] Above(string path) => Nearest(KeeperLine.Of(path).Skip(1));
+    public string[] Above(string path) => Nearest(NodePaths.Upwards(path).Skip(1));
 
     /// <summary>Who sees its changes live: its secretary and deputies, and the level above.</summary>
-    public IEnumerable<string> Watching(string path) => posts[KeeperLine.Of(path)[0]].Select(static it => it.Member).Union(Above(path));
+    public IEnumerable<string> Watching(string path) => posts[NodePaths.Upwards(path)[0]].Select(static it => it.Member).Union(Above(path));
 
     private string[] Nearest(IEnumerable<string> line) => line.FirstOrDefault(posts.Contains) is { } node
         ? [.. posts[node].GroupBy(static it => it.IsSecretary, static it => it.Member).MaxBy(static it => it.Key)!] : [];

@@ -35,4 +35,8 @@ public interface IProvider
 
     /// <summary>The person behind a code; null for outsiders, and where it cannot be told.</summary>
     Task<OutsidePerson?> Who(string code, string verifier);
+
+    /// <summary>Whether this browser can sign in without scanning a QR code.</summary>
+    bool Holds(string browser) => true;
+
 }

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Dapper;
-using Grains.Registry;
 using Storage;
 
 namespace Grains.Organisation;
@@ -131,7 +130,7 @@ internal sealed class RosterUpdates(RosterOptions options, RosterTree tree, Rost
             ? Keep(person, "office", "担任职务期间，类别、组织关系和所在组织不随导入更改", "an import changes no standing of somebody who holds a post")
             : moves && !isMistake
             ? Keep(person, "transfer", "换支部请办理组织关系转接", "a change of branch takes a transfer")
-            : DevelopmentRules.NeedsVote(was.Category, now.Category) && !isMistake
+            : Rights.NeedsVote(was.Category, now.Category) && !isMistake
             ? Keep(person, "vote", "接收和转正要经支部大会表决", "an admission or a confirmation takes a vote")
             : person with { Actor = now };
     }

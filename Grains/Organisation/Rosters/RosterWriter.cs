@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
 using Dapper;
-using Grains.Dues;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
@@ -86,7 +85,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
                     await Write("", Memberships, [.. plan.Members.OrderBy(static it => it.Id, StringComparer.Ordinal)], member => [member.Id, member.Node, now]);
                     await Write("credentials", Credentials, credentials, member => [member.Id, member.CredentialHash, member.MustChange.Bit(), 0L]);
                     string[] coded = officer is null ? [] : [.. credentials.Select(static member => member.Id)];
-                    await DuesLock.AfterNewCodes(database, transaction, coded, act.Actor, time.GetUtcNow());
+                    await IdentityLock.AfterNewCodes(database, transaction, coded, act.Actor, time.GetUtcNow());
                     await NumberMint.Raise(transaction, plan.Members.Select(static member => member.Number));
                     // On PostgreSQL everyone who changes relations waits from here to the commit, so what is long stands above.
                     // Offices and enterprises stand below: others write their keys in that order, too, and would wait in a circle.

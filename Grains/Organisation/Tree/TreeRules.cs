@@ -14,14 +14,7 @@ public static class TreeRules
         actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.TreeOfficer;
 
     /// <summary>Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers may.</summary>
-    public static Refusal? AskNode(Actor actor, string path) => AskBelow(actor, Above(path) ?? path);
-
-    /// <summary>Path of the parent; null for a root.</summary>
-    public static string? Above(string path)
-    {
-        var cut = path.LastIndexOf('/', path.Length - 2);
-        return cut <= 0 ? null : path[..(cut + 1)];
-    }
+    public static Refusal? AskNode(Actor actor, string path) => AskBelow(actor, NodePaths.Above(path) ?? path);
 
     public static int Depth(string path) => path.AsSpan().Count('/') - 1;
 
@@ -54,4 +47,8 @@ public static class TreeRules
         var name = PlainText.Clean(typed);
         return PlainText.CodePoints(name) is 0 or > RosterPath.NameMost || name.AsSpan().ContainsAny('/', '>', '→') ? "" : name;
     }
+
+    /// <summary>Whether relations are held by nodes of this kind.</summary>
+    public static bool TakesMembers(NodeKind kind) => kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group;
+
 }

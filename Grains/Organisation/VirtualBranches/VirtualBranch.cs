@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Gatherings;
 
 namespace Grains.Organisation;
 
@@ -65,31 +64,6 @@ internal sealed record VirtualTurnout(SecretTally? Tally, string[] Waiting);
 /// <param name="Elector">Belonged to it when the running election began: who joins later has no part in it.</param>
 [method: ExplicitConstructor]
 public sealed record VirtualPlace(bool Member, bool Requested, int Memberships, long Rules, long Pledge, bool Elector);
-
-/// <summary>What stands outside the tree: virtual branches (<c>v-…</c>) and groups for organisational life (<c>l-…</c>).</summary>
-public static class OutsideTree
-{
-    private const int IdLength = 24;
-
-    /// <summary>A path such as <c>/v-…/</c>. What stands there governs nothing but itself.</summary>
-    public static bool IsOutside(string path) =>
-        path.StartsWith("/v-", StringComparison.Ordinal) || path.StartsWith("/l-", StringComparison.Ordinal);
-
-    public static bool IsVirtualId(string? id) => HasShape(id, "v-");
-
-    public static bool IsGroupId(string? id) => HasShape(id, "l-");
-
-    public static bool IsId(string? id) => IsVirtualId(id) || IsGroupId(id);
-
-    public static NodeKind KindOf(string id) => id.StartsWith("l-", StringComparison.Ordinal) ? NodeKind.LifeGroup : NodeKind.Virtual;
-
-    public static MembershipKind MembershipOf(NodeKind kind) => kind == NodeKind.LifeGroup ? MembershipKind.Life : MembershipKind.Virtual;
-
-    public static string PathOf(string id) => $"/{id}/";
-
-    private static bool HasShape(string? id, string prefix) =>
-        id?.Length == IdLength && id.StartsWith(prefix, StringComparison.Ordinal) && Room.IsClientId(id);
-}
 
 /// <summary>Limits of virtual branches and life groups. There is none on their size.</summary>
 public static class VirtualBranchLimits

@@ -1,6 +1,3 @@
-using Grains.Elections;
-using Grains.Gatherings;
-
 namespace Grains.Organisation;
 
 /// <summary>The post: handing it over, standing, voting, and what time brings.</summary>

@@ -1,5 +1,3 @@
-using Grains.Elections;
-using Grains.Gatherings;
 using Microsoft.Extensions.Options;
 
 namespace Grains.Organisation;
@@ -120,7 +118,7 @@ public sealed class VirtualService(
     /// <summary>A retry is recognised by its receipt: in the seal while the election runs, and for a day after it.</summary>
     private async Task<Refusal?> Vote(string id, Actor by, CastVote vote)
     {
-        if (vote.RequestId is not { } request || !Room.IsClientId(request))
+        if (vote.RequestId is not { } request || !RequestId.IsValid(request))
         {
             return Rulebook.Invalid;
         }

@@ -1,5 +1,3 @@
-using Grains.Gatherings;
-
 namespace Grains.Organisation;
 
 /// <summary>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 using Storage.Journal;
@@ -84,8 +83,8 @@ public sealed class CardService(
 
     public Task<Refusal?> Ask(Actor by, AskCard asked) => commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(AskCard)}", async now =>
     {
-        if (asked.Id is not { Length: 24 } id || !id.StartsWith("c-", StringComparison.Ordinal) || !Room.IsClientId(id)
-            || !Room.IsClientId(asked.Host) || asked.Until is not { Year: <= 9000 } day)
+        if (asked.Id is not { Length: 24 } id || !id.StartsWith("c-", StringComparison.Ordinal) || !RequestId.IsValid(id)
+            || !RequestId.IsValid(asked.Host) || asked.Until is not { Year: <= 9000 } day)
         {
             return Rulebook.Invalid;
         }
@@ -106,7 +105,7 @@ public sealed class CardService(
         var note = PlainText.Clean(asked.Note);
         var until = new DateTimeOffset(day.AddDays(1).ToDateTime(TimeOnly.MinValue), calendar.Offset).ToUniversalTime();
         var refusal = standing.Relation != Relation.Registered ? Rulebook.CardRegistered
-            : host is null || !TransferRights.TakesMembers(host.Kind) || host.Id == standing.Node ? Rulebook.CardHost
+            : host is null || !TreeRules.TakesMembers(host.Kind) || host.Id == standing.Node ? Rulebook.CardHost
             : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
             : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running) ? Rulebook.CardRunning
             : until <= now || until > Latest(earlier, host.Id, now).AddDays(1) ? Rulebook.CardUntil

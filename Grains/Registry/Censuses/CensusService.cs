@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
 using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.Extensions.Caching.Memory;
@@ -109,7 +108,7 @@ public sealed class CensusService(
             return there.OpenedBy == by.Member && there.Node == node.Id && there.Title == title ? null : Rulebook.Conflict;
         }
 
-        if (asked.Id is not { Length: 24 } id || !id.StartsWith("c-", StringComparison.Ordinal) || !Room.IsClientId(id) || !Moments.Is(asked.ClosesAt))
+        if (asked.Id is not { Length: 24 } id || !id.StartsWith("c-", StringComparison.Ordinal) || !RequestId.IsValid(id) || !Moments.Is(asked.ClosesAt))
         {
             return Rulebook.Invalid;
         }
@@ -140,7 +139,7 @@ public sealed class CensusService(
     /// <param name="member">Whose answer it is: the actor's own, or of a member below their office.</param>
     public async Task<Refusal?> Answer(Actor by, string id, string member, AnswerCensus asked)
     {
-        if (!Room.IsClientId(member))
+        if (!RequestId.IsValid(member))
         {
             return Rulebook.Invalid;
         }
@@ -195,7 +194,7 @@ public sealed class CensusService(
             var refusal = census is null ? Rulebook.NotFound
                 : Rights.AskOfficer(by, census.Path)
                 ?? (asked.Members is null ? Rulebook.Invalid
-                : asked.Members.Length is 0 or > ApplyMost || !asked.Members.All(Room.IsClientId) ? Rulebook.CensusChoice
+                : asked.Members.Length is 0 or > ApplyMost || !asked.Members.All(RequestId.IsValid) ? Rulebook.CensusChoice
                 : census.ClosedAt is null ? Rulebook.CensusOpen
                 : null);
             if (refusal is not null)
@@ -242,7 +241,7 @@ public sealed class CensusService(
     /// <param name="node">Null: the census's own.</param>
     public async Task<CensusPlace?> Place(Actor by, string id, string? node, CancellationToken cancellation) =>
         await Find(id, cancellation) is { } census
-            && (string.IsNullOrEmpty(node) || Room.IsClientId(node))
+            && (string.IsNullOrEmpty(node) || RequestId.IsValid(node))
             && await organisation.Node(string.IsNullOrEmpty(node) ? census.Node : node, cancellation) is { } row
             && row.Path.StartsWith(census.Path, StringComparison.Ordinal)
             && Rights.AskOfficer(by, row.Path) is null
@@ -250,7 +249,7 @@ public sealed class CensusService(
             : null;
 
     public async Task<Census?> Find(string? id, CancellationToken cancellation = default) =>
-        Room.IsClientId(id) ? await database.First<Census>($"{Columns} where id = {id}", cancellation) : null;
+        RequestId.IsValid(id) ? await database.First<Census>($"{Columns} where id = {id}", cancellation) : null;
 
     /// <summary>Censuses that reach into the node's subtree: its own, those of nodes below and of nodes above.</summary>
     public Task<IReadOnlyList<Census>> OfNode(string path, CancellationToken cancellation) => database.Query<Census>($"""
@@ -273,7 +272,7 @@ public sealed class CensusService(
     /// <summary>A census of the officer's node or of one above it asks the node's members too.</summary>
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
-        string[] line = [.. officer.Offices.Where(o => Rights.AskOfficer(officer, o.Path) is null).SelectMany(static o => KeeperLine.Of(o.Path)).Distinct()];
+        string[] line = [.. officer.Offices.Where(o => Rights.AskOfficer(officer, o.Path) is null).SelectMany(static o => NodePaths.Upwards(o.Path)).Distinct()];
         return (await database.Query<Census>($"""
             {Columns} where closed_at is null and closes_at > {now} and node in {line} order by closes_at, id limit {Paging.Default}
             """, cancellation)).Select(static it => new Matter(MatterKind.Census, it.Id, it.Title, it.OpenedAt.Moment(), it.ClosesAt.Moment()));

@@ -3,11 +3,9 @@ using System.Text;
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Services;
 using Grains.Study;
-using Grains.Supervision;
 using Storage;
 using Storage.Queries;
 
@@ -197,7 +195,7 @@ public sealed class CorrectionService(
             string[] appealed = [.. before.Select(static it => it.Id)];
             var deciders = await organisation.Actors([.. await database.Query<string>($"select decided_by from correction where id in {appealed} and decided_by <> {member}")], default);
             string[] barred = [.. before.Select(static it => it.Barred), .. deciders.Keys, .. enteredBy];
-            var decidedIn = deciders.Values.SelectMany(it => DeskScope.NodesOf(it, DataRights.AskRolls)).Intersect(KeeperLine.Of(actor.Path)).MinBy(it => Array.IndexOf(KeeperLine.Of(actor.Path), it));
+            var decidedIn = deciders.Values.SelectMany(it => DeskScope.NodesOf(it, DataRights.AskRolls)).Intersect(NodePaths.Upwards(actor.Path)).MinBy(it => Array.IndexOf(NodePaths.Upwards(actor.Path), it));
             var desk = before.Count > 0 ? await Above(decidedIn ?? actor.Node) : null;
             return Change(CorrectionActions.File, id, member, actor.Node, $"{id} {asked.Field}", desk).Then(Touch(asked.Field, about)).Must($"""
                 insert into correction (id, member, field, about, level, barred, decided_in, was, wanted, reason, filed_at, due_at, state)
@@ -324,7 +322,7 @@ public sealed class CorrectionService(
 
     private async Task<bool> WouldAdmit(Correction correction) =>
         correction.Field == CorrectionField.Category && await organisation.Standing(correction.MemberId, default) is { } standing
-        && DevelopmentRules.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
+        && Rights.NeedsVote(standing.Category, Enum.Parse<Category>(correction.Wanted));
 
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>
@@ -376,14 +374,14 @@ public sealed class CorrectionService(
         var waiting = await Query($"""
             where c.state = 'Open' and c.reminded_at is null and (c.filed_at <= {now - Patience} or c.due_at <= {now}) order by c.filed_at, c.id limit {RemindedAtOnce}
             """, cancellation);
-        var keepers = await offices.Keepers([.. waiting.SelectMany(static one => KeeperLine.Of(one.Path)).Distinct()], now, cancellation);
+        var keepers = await offices.Keepers([.. waiting.SelectMany(static one => NodePaths.Upwards(one.Path)).Distinct()], now, cancellation);
         await Task.WhenAll(waiting.Select(async one =>
         {
             var changes = new Changes()
                 .Must($"update correction set reminded_at = {now} where id = {one.Id} and state = 'Open' and reminded_at is null")
                 .Audit(CorrectionActions.Remind, await DeskOf(one) ?? one.MemberId, $"{one.Id} {one.Field}")
                 .TellPage(one.Node, Notice, one.Id);
-            foreach (var member in KeeperLine.Nearest(KeeperLine.Of(one.DecidedIn ?? one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
+            foreach (var member in KeeperLine.Nearest(NodePaths.Upwards(one.DecidedIn ?? one.Path), IsAbove(one), [.. keepers.Where(it => !one.Barred.Split(' ').Contains(it.Member))], one.MemberId))
             {
                 changes.Tell(member, Notice, one.Id);
             }
@@ -426,7 +424,7 @@ public sealed class CorrectionService(
     private static Sql Close(string id, CorrectionState state, string answer, string by, DateTimeOffset now) =>
         $"update correction set state = {state}, answer = {answer}, decided_by = {by}, decided_at = {now} where id = {id} and state = 'Open'";
 
-    private async Task<string?> DeskOf(Correction correction) => correction.Level > 0 ? await Above(KeeperLine.Of(correction.DecidedIn ?? correction.Path)[0]) : null;
+    private async Task<string?> DeskOf(Correction correction) => correction.Level > 0 ? await Above(NodePaths.Upwards(correction.DecidedIn ?? correction.Path)[0]) : null;
 
     /// <summary>A group counts to its branch, and the root stands in for its own level above.</summary>
     private Task<string?> Above(string node) => database.First<string>($"""

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -126,7 +125,7 @@ public sealed class DeclarationService(
     public Task<Refusal?> Accept(Actor by, string id, AcceptDeclaration asked) =>
         commands.Run(by.Member, asked.RequestId, $"{id}/accept/{asked.Branch}", async now =>
         {
-            if (!Room.IsClientId(asked.Branch))
+            if (!RequestId.IsValid(asked.Branch))
             {
                 return Rulebook.Invalid;
             }

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Storage;
 
 namespace Grains.Registry;

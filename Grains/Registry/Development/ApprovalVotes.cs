@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 
 namespace Grains.Registry;

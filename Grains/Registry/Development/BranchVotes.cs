@@ -9,9 +9,9 @@ public sealed class BranchVotes(
     HubDatabase database, IOrganisationStore organisation, DevelopmentService development, Admissions admissions, AdmissionReviews reviews, VoteQueries votes)
     : IVoteTopic, IFeature
 {
-    public const string Admission = "admission";
-    public const string Conversion = "conversion";
-    public const string Extension = "extension";
+    public const string Admission = VoteTopics.Admission;
+    public const string Conversion = VoteTopics.Conversion;
+    public const string Extension = VoteTopics.Extension;
     public const string Cancellation = "cancellation";
 
     private static readonly Dictionary<string, DevelopmentStep> Steps = new()

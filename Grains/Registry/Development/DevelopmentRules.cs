@@ -43,8 +43,7 @@ public static class DevelopmentRules
     public static bool NeedsVote(DevelopmentFile file, DevelopmentStep step) =>
         step == DevelopmentStep.Admitted || (file.Stage == Category.Probationary && step != DevelopmentStep.Recorded);
 
-    /// <summary>Whether this change of category amounts to an admission or a conversion.</summary>
-    public static bool NeedsVote(Category from, Category to) => from != to && Rights.IsPartyMember(to) && from is not (Category.Full or Category.Disciplined);
+    
 
     /// <summary>A typed date must not shorten the probation that the member's file shows.</summary>
     public static Refusal? AskJoined(DevelopmentFile file, TakeStep step, DateOnly? joined) =>

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 using Storage.Journal;
 

@@ -1,4 +1,3 @@
-using Grains.Cases;
 using Grains.Gatherings;
 using Storage;
 

@@ -1,6 +1,4 @@
-using Grains.Cases;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Registry;

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Registry;
@@ -21,16 +20,22 @@ public sealed record GridCard(string Node, string Name, [property: JsonIgnore] s
 /// <summary>Pocket members who came back: after an invitation or a visit, or by the card of a grid.</summary>
 public sealed class FoundAgain(HubDatabase database, DistrictTotals districts, HubCalendar calendar) : IFeature, IFigures, ITallies
 {
+
+    public static readonly Definition Figure = new(
+        "foundAgain", "口袋党员找回", "Pocket members found again",
+        "其中在邀请或寻访后 12 个月内转为在册的党员，每人只算一次", "those of them who were registered within 12 months of an invitation or visit, each counted once",
+        "受到邀请或寻访的党员", "members who were invited or visited");
+
     public int Position => 20;
 
-    IReadOnlyList<Definition> IFigures.Defines => [CoverageFigures.FoundAgain];
+    IReadOnlyList<Definition> IFigures.Defines => [Figure];
 
     /// <summary>A member belongs to the period and node of their first invitation or visit, so that no sum counts anybody twice.</summary>
     Task<IReadOnlyList<NodeShare>> IFigures.Shares(Definition figure, Stretch stretch, Period period, CancellationToken cancellation) =>
         Shares(stretch, $"o.at >= {period.Begins(calendar)} and o.at < {period.Ends(calendar)}", cancellation);
 
     public async Task<Ratio> Ever(string path, CancellationToken cancellation = default) =>
-        Catalogue.Sum(CoverageFigures.FoundAgain, (await districts.Read(path, Tally, cancellation)).Counts.Select(static it => (it.Found, it.Sought)));
+        Catalogue.Sum(Figure, (await districts.Read(path, Tally, cancellation)).Counts.Select(static it => (it.Found, it.Sought)));
 
     /// <summary>The people behind the figure, in tree order.</summary>
     public Task<IReadOnlyList<SoughtMember>> People(string path, ListMark after, CancellationToken cancellation) =>

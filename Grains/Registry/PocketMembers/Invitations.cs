@@ -42,7 +42,7 @@ public sealed class Invitations(CommandRunner commands, HubDatabase database, IO
 
         var target = await organisation.Node(asked.Target ?? it.Node, default);
         return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation) ? Rulebook.TransferPocket
-            : target is null || !TransferRights.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path) ? Rulebook.TransferTarget
+            : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path) ? Rulebook.TransferTarget
             : await cases.RunningOf(member) is not null ? Rulebook.TransferRunning
             : await cases.WasSoughtLately(member, now) ? Rulebook.PocketSoon
             : new Changes()

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
-using Grains.Admin;
 using Grains.Organisation;
 using Storage;
 

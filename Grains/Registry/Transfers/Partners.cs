@@ -5,8 +5,6 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Admin;
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 using Storage;
 

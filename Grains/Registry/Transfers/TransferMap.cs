@@ -5,8 +5,6 @@ namespace Grains.Registry;
 /// <summary>Who acts on transfers: the secretary, a deputy, or who keeps the rosters.</summary>
 public static class TransferRights
 {
-    /// <summary>Whether relations are held by nodes of this kind.</summary>
-    public static bool TakesMembers(NodeKind kind) => kind is NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group;
 
     /// <summary>Whether the office is such a one; what members found themselves has no rosters of the tree.</summary>
     public static bool Holds(Office office) => office.Role is Role.Secretary or Role.Deputy or Role.Organisation && !OutsideTree.IsOutside(office.Path);

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Supervision;
 using Microsoft.Extensions.Options;
@@ -30,7 +28,7 @@ public sealed class TransferService(
     /// <param name="by">Whose case it is.</param>
     private Task<Refusal?> Begin(Actor opener, Actor by, BeginTransfer asked) => commands.Run(opener.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginTransfer)}", async now =>
     {
-        if (!IsTransferId(asked.Id) || asked.Contact?.Contains(null) == true || (asked.Target is not null && !Room.IsClientId(asked.Target)) || asked.Reason is not { } reason)
+        if (!IsTransferId(asked.Id) || asked.Contact?.Contains(null) == true || (asked.Target is not null && !RequestId.IsValid(asked.Target)) || asked.Reason is not { } reason)
         {
             return Rulebook.Invalid;
         }
@@ -92,7 +90,7 @@ public sealed class TransferService(
     /// <summary>Opens the case of a whole unit: what comes before the target's acceptance is this one click of its committee.</summary>
     public Task<Refusal?> BeginUnit(Actor by, BeginUnit asked) => commands.Run(by.Member, asked.RequestId, $"{asked.Id}/{nameof(BeginUnit)}", async now =>
     {
-        if (!IsTransferId(asked.Id) || !Room.IsClientId(asked.Source) || !Room.IsClientId(asked.Target))
+        if (!IsTransferId(asked.Id) || !RequestId.IsValid(asked.Source) || !RequestId.IsValid(asked.Target))
         {
             return Rulebook.Invalid;
         }
@@ -222,9 +220,9 @@ public sealed class TransferService(
     }
 
     internal static bool TakesIn(IReadOnlyList<NodeRow> line, string? target) =>
-        line.Count > 0 && line[0].Id == target && TransferRights.TakesMembers(line[0].Kind);
+        line.Count > 0 && line[0].Id == target && TreeRules.TakesMembers(line[0].Kind);
 
     internal static string? OfficeOf(IReadOnlyList<NodeRow> line) => line.ElementAtOrDefault(TransferMap.OfficeOf(line))?.Id;
 
-    private static bool IsTransferId(string? id) => id is { Length: 24 } && id.StartsWith("t-", StringComparison.Ordinal) && Room.IsClientId(id);
+    private static bool IsTransferId(string? id) => id is { Length: 24 } && id.StartsWith("t-", StringComparison.Ordinal) && RequestId.IsValid(id);
 }

@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Study;
 using Storage;
 using Storage.Queries;
 
@@ -30,7 +29,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
         database.Query<HostUnit>($"select n.id, n.name from node n where n.id in ({Lines(by)}) and {IsStaffed} order by length(n.path) desc, n.id");
 
     internal async Task<bool> Exist(params string[] units) =>
-        units.All(Room.IsClientId) && await database.First<int>($"select count(*) from node n where n.id in {units} and {IsStaffed}") == units.Length;
+        units.All(RequestId.IsValid) && await database.First<int>($"select count(*) from node n where n.id in {units} and {IsStaffed}") == units.Length;
 
     /// <summary>The units that the person acts for and that are attached to the node on either line.</summary>
     internal async Task<HostUnit[]> Below(Actor by, string node)
@@ -38,7 +37,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
         var found = new List<HostUnit>();
         foreach (var unit in UnitsOf(by).Where(it => it != node))
         {
-            found.AddRange(await database.Query<HostUnit>($"select id, name from node where id = {unit} and {node} in ({TrainingRights.Lines([unit])})"));
+            found.AddRange(await database.Query<HostUnit>($"select id, name from node where id = {unit} and {node} in ({NodeLines.Of([unit])})"));
         }
 
         return [.. found];
@@ -64,7 +63,7 @@ public sealed class Hosts(HubDatabase database) : IFeature
     internal static Sql Officers(Sql units) => $"select member from office where node in ({units}) and role in {RoleNames} and ended_at is null";
 
     /// <summary>The nodes where the person takes part or holds a post, and all above them.</summary>
-    internal static Sql Lines(Actor by) => TrainingRights.Lines(
+    internal static Sql Lines(Actor by) => NodeLines.Of(
         [by.Node, .. by.Memberships.Where(static it => it.Kind is MembershipKind.Card or MembershipKind.Seat).Select(static it => it.Node), .. by.Offices.Select(static it => it.Node)]);
 
     private static IEnumerable<Office> Posts(Actor by) => by.Offices.Where(static it => Roles.Contains(it.Role) && !OutsideTree.IsOutside(it.Path));

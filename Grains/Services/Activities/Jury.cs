@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Dapper;
-using Grains.Gatherings;
 using Storage;
 using Storage.Queries;
 
@@ -43,7 +42,7 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
             """;
         Sql jury = $"select member from activity_juror where activity = {id}";
         return row.State != ActivityState.Judging ? Rulebook.ActivityChanged
-            : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost || !added.All(Room.IsClientId)
+            : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost || !added.All(RequestId.IsValid)
                 || (await database.Query<string>(fit)).Count < added.Length ? Rulebook.BidJurors
             : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms() ? Rulebook.BidDeadline
             : added.Aggregate(row.Becomes(row.State), (changes, juror) => changes.Tell(juror, DeskGrain.Notice, row.Node))

@@ -1,5 +1,5 @@
 using Dapper;
-using Grains.Study;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Services;
@@ -17,11 +17,11 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
         var attached = new List<(string To, AgencyUnit Unit)>();
         foreach (var unit in keeps)
         {
-            attached.AddRange((await database.Query<string>(TrainingRights.Lines([unit.Id]), cancellation)).Where(it => it != unit.Id).Select(it => (it, unit)));
+            attached.AddRange((await database.Query<string>(NodeLines.Of([unit.Id]), cancellation)).Where(it => it != unit.Id).Select(it => (it, unit)));
         }
 
         // Whoever belongs nowhere in the tree is served by its root.
-        var agencies = await Read($"(a.node in ({TrainingRights.Lines(by)}) or ({IsInTree(by.Path)} = 0 and n.parent is null))", KeptBy(by), cancellation);
+        var agencies = await Read($"(a.node in ({NodeLines.Of(by)}) or ({IsInTree(by.Path)} = 0 and n.parent is null))", KeptBy(by), cancellation);
         return new AgenciesView(
             [
                 .. agencies.Select(it => it.Kind == AgencyKind.Unit ? it with { Units = [.. attached.Where(one => one.To == it.Node).Select(static one => one.Unit)] } : it)
@@ -32,7 +32,7 @@ public sealed class AgencyDirectory(HubDatabase database, Pools pools) : IFeatur
 
     /// <summary>Those that can be given a part of a request that was filed at the node.</summary>
     public Task<AgencyView[]> Serving(string node, CancellationToken cancellation = default) =>
-        Read($"a.node in ({TrainingRights.Lines([node])}) and a.kind <> {AgencyKind.Unit}", [], cancellation);
+        Read($"a.node in ({NodeLines.Of([node])}) and a.kind <> {AgencyKind.Unit}", [], cancellation);
 
     internal static string[] Lines(string stored) => stored.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 
@@ -67,7 +66,7 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
         }
 
         var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
-        if (ActivityRules.Text(asked.Text) is not { } text || pictures.Length is 0 or > PicturesMost || !pictures.All(Room.IsClientId)
+        if (ActivityRules.Text(asked.Text) is not { } text || pictures.Length is 0 or > PicturesMost || !pictures.All(RequestId.IsValid)
             || pictures.Length != await database.First<int>($"""
             select count(*) from media where id in {pictures} and owner = {by.Member} and gathering = {id} and not exists (select 1 from project_picture where media = media.id)
             """))

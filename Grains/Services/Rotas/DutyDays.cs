@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Services;

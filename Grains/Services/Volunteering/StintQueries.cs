@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 

@@ -14,15 +14,12 @@ public sealed record OpenTopic(string? RequestId, string? Node, string? Title, s
 [method: ExplicitConstructor]
 public sealed record Topic(string Id, string Title, string NodeName, string AuthorName, DateTimeOffset ActiveAt, long Replies)
 {
-    internal const string Prefix = "tp-";
 
     /// <summary>The text that opens a topic, and that its replies hang below.</summary>
     internal const long Opening = 1;
 
     /// <summary>A word of the protocol: some list of topics has changed. It names no topic, because everybody may listen.</summary>
     internal const string Notice = "topics";
-
-    public static bool Is(string? id) => id?.StartsWith(Prefix, StringComparison.Ordinal) == true;
 }
 
 [method: ExplicitConstructor]

@@ -13,7 +13,7 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
 
     public Task<CommandOutcome> Open(Actor by, OpenTopic asked) => commands.RunFor(by.Member, asked.RequestId, $"topic {asked.Node}", async now =>
     {
-        var (id, title, text) = (Ids.New(Topic.Prefix), CaseFile.Clean(asked.Title, most: RoomLimits.TopicCodePoints), CaseFile.Clean(asked.Text));
+        var (id, title, text) = (Ids.New(Threads.TopicPrefix), CaseFile.Clean(asked.Title, most: RoomLimits.TopicCodePoints), CaseFile.Clean(asked.Text));
         var opening = new Entry(Topic.Opening, EntryKind.Message, now, by.Member, by.Name, asked.RequestId, Text: text);
         Sql today = $"select count(*) from forum_topic where member = {by.Member} and at > {now.AddDays(-1)}";
         return !PlacesOf(by).Contains(asked.Node) ? Rulebook.NotFound

@@ -1,5 +1,3 @@
-using Grains.Notifications;
-using Grains.Organisation;
 using Storage;
 
 namespace Grains.Study;

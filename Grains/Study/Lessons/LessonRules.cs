@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Gatherings;
 
 namespace Grains.Study;
 
@@ -15,7 +14,7 @@ public static class LessonRules
     /// <summary>The kind of the live notice that makes pages reload.</summary>
     internal const string Notice = "lesson";
 
-    public static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("y-", StringComparison.Ordinal) && Room.IsClientId(id);
+    public static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("y-", StringComparison.Ordinal) && RequestId.IsValid(id);
 
     /// <summary>The organisations for which somebody releases lessons and calls for them.</summary>
     internal static string[] PublishesFor(Actor actor) =>

@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Organisation;
-using Grains.Registry;
 
 namespace Grains.Study;
 

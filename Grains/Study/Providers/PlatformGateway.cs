@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Grains.Notifications;
 using Microsoft.Extensions.Options;
 
 namespace Grains.Study;

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Admin;
 using Microsoft.Extensions.Logging;
 using Storage;
 

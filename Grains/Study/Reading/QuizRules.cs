@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Grains.Gatherings;
 
 namespace Grains.Study;
 
@@ -39,7 +38,7 @@ public static class QuizRules
                 it?.Id ?? "", PlainText.Clean(it?.Text), [.. (it?.Options ?? []).Select(static option => PlainText.Clean(option))], it?.Right ?? 0, PlainText.Clean(it?.Why))),
         ];
         return cleaned.Length <= QuestionsMost && cleaned.DistinctBy(static it => it.Id).Count() == cleaned.Length
-            && cleaned.All(static it => Room.IsClientId(it.Id) && it.Options.Length <= OptionsMost
+            && cleaned.All(static it => RequestId.IsValid(it.Id) && it.Options.Length <= OptionsMost
                 && it.Options.Append(it.Text).Append(it.Why).All(static text => PlainText.CodePoints(text) <= TextCodePoints)) ? cleaned : null;
     }
 

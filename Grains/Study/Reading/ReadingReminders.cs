@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Study;

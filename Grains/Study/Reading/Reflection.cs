@@ -5,22 +5,6 @@ using Storage.Journal;
 
 namespace Grains.Study;
 
-/// <summary>Whether a 心得 earns a point, or why not. The names are stored; never rename one.</summary>
-public enum Worth
-{
-    Point,
-    /// <summary>It has too few different characters.</summary>
-    Short,
-    /// <summary>Most of it stands in the article.</summary>
-    Copied,
-    /// <summary>It resembles another one: whose is told to nobody.</summary>
-    Alike,
-    /// <summary>There is too little speech.</summary>
-    Silent,
-    /// <summary>Its author earns no points.</summary>
-    Nothing,
-}
-
 /// <summary>Why nobody is shown a 心得. The names are stored; never rename one.</summary>
 public enum Gone { Hidden, TakenBack }
 
@@ -42,13 +26,6 @@ public static class ReflectionRules
         : text.From(article) >= CopiedMost ? Worth.Copied
         : others.Any(other => other.IsLike(text, AlikeMost)) ? Worth.Alike
         : Worth.Point;
-}
-
-/// <summary>The author of a 心得 takes it back. What is said in a gathering stays said.</summary>
-[GenerateSerializer, Immutable, Alias("take-back")]
-public sealed record TakeBack(Actor By, [property: Id(0)] long Seq) : RoomCommand(By)
-{
-    internal override RoomAnswer DecideIn(Room room, Draft draft) => new(Rulebook.Invalid);
 }
 
 /// <summary>A 心得 in a list.</summary>

@@ -1,6 +1,5 @@
 using Grains.Cases;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 
 namespace Grains.Study;
@@ -44,7 +43,7 @@ internal sealed class ReflectionThread : ITalk
 
     public RoomAnswer Say(Post post, PairSet article, OwnTexts own, bool officer, Draft draft)
     {
-        if (!Room.IsClientId(post.ClientId))
+        if (!RequestId.IsValid(post.ClientId))
         {
             return new RoomAnswer(Rulebook.PostClientId);
         }
@@ -55,7 +54,7 @@ internal sealed class ReflectionThread : ITalk
         }
 
         // In a topic everything is a reply, in writing, and earns nothing.
-        var isTopic = Topic.Is(Id);
+        var isTopic = Threads.IsTopic(Id);
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
         var refusal = post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid

@@ -8,15 +8,6 @@ using Storage.Journal;
 
 namespace Grains.Study;
 
-/// <summary>Decides in the thread below an item or in a topic of the forum, one batch after the other. Key: its id.</summary>
-[Alias("reflections")]
-public interface IReflectionsGrain : IGrainWithStringKey
-{
-    /// <summary>Decides commands in order and answers once what came of them is committed.</summary>
-    [Alias("submit")]
-    Task<RoomAnswer[]> Submit(string node, RoomCommand[] commands);
-}
-
 /// <summary>
 /// Decides, commits, answers: of two equal texts the first stored wins, whichever web nodes they came through. Where a commit
 /// is not known to be done the activation drops itself, and the next call loads what the database holds.
@@ -66,7 +57,7 @@ internal sealed partial class ReflectionsGrain(
         }
 
         // Nobody is to notice a flag.
-        if (Topic.Is(Id) && commands.Zip(answers).Any(static it => it is { First: Post or TakeBack or Hide or DecideAppeal, Second.Refusal: null }))
+        if (Threads.IsTopic(Id) && commands.Zip(answers).Any(static it => it is { First: Post or TakeBack or Hide or DecideAppeal, Second.Refusal: null }))
         {
             GrainFactory.Tell(MemberTelling.OpenPages, new Notice(Topic.Notice, ""));
         }
@@ -121,7 +112,7 @@ internal sealed partial class ReflectionsGrain(
         }
 
         var since = clock.Now() - ReflectionRules.Remembered;
-        var texts = (Topic.Is(Id) ? [] : await database.Query<(string Member, string Body)>($"""
+        var texts = (Threads.IsTopic(Id) ? [] : await database.Query<(string Member, string Body)>($"""
             select r.member, m.body from reflection r join message m on m.gathering = r.item and m.seq = r.seq
             where r.member in {members} and r.at >= {since} and r.item <> {Id} and substr(r.item, 1, 2) = 's-' and (r.gone is null or r.gone = {Gone.Hidden})
             """)).ToLookup(static row => row.Member, static row => PairSet.Of(EntryBody.Read(row.Body).Text ?? ""));

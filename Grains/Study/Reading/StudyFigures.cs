@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Organisation;
 using Storage;
 using Storage.Queries;
 

@@ -1,5 +1,3 @@
-using Grains.Organisation;
-
 namespace Grains.Study;
 
 /// <summary>What may be published, by whom and how much. Pure.</summary>
@@ -21,9 +19,6 @@ public static class StudyRules
     public const int AnswerDays = 10;
     public static readonly TimeSpan SignWithin = TimeSpan.FromHours(24);
     public static readonly Role[] Publishers = [Role.Secretary, Role.Deputy, Role.Publicity, Role.Publicist];
-
-    /// <summary>Whether an id is one of a study item.</summary>
-    public static bool IsItem(string? id) => id?.StartsWith("s-", StringComparison.Ordinal) == true;
 
     /// <summary>A topic as people name their groups after it.</summary>
     public static string WordOf(StudyTopic topic) => topic switch

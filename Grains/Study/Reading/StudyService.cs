@@ -492,7 +492,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     private static bool IsReason(string why) => PlainText.CodePoints(why) is > 0 and <= StudyRules.ReasonCodePoints;
 
-    internal static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("s-", StringComparison.Ordinal) && Gatherings.Room.IsClientId(id);
+    internal static bool IsId(string? id) => id is { Length: 24 } && id.StartsWith("s-", StringComparison.Ordinal) && RequestId.IsValid(id);
 }
 
 /// <summary>A studio and the node that it belongs to.</summary>

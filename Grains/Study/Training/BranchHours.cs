@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Registry;
 using Storage;
@@ -92,7 +91,7 @@ public sealed class BranchHours(CommandRunner commands, HubDatabase database, Ho
         from gathering g join roster_line r on r.gathering = g.id and r.expected = 1
         where g.opened_at >= {calendar.At(month.First, TimeOnly.MinValue)} and g.opened_at < {calendar.At(month.Add(1).First, TimeOnly.MinValue)}
             and g.trial = 0
-            and (g.node in ({Nodes(node)}) or (g.subtree = 1 and g.node in ({TrainingRights.Lines([node])}) and r.member in ({Members(node)})))
+            and (g.node in ({Nodes(node)}) or (g.subtree = 1 and g.node in ({NodeLines.Of([node])}) and r.member in ({Members(node)})))
         group by g.id order by g.opened_at, g.id
         """);
 }

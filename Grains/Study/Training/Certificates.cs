@@ -30,7 +30,7 @@ public sealed class Certificates(CommandRunner commands, HubDatabase database, C
 
     public Task<Refusal?> Revoke(Actor by, string id, RevokeCertificate asked) => commands.Run(by.Member, asked.RequestId, $"revoke {id} {asked.Member}", async now =>
         await store.Organised(by, id) is null ? Rulebook.NotFound
-        : ClassRules.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
+        : PlainText.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
         : await Query($"t.class = {id} and t.member = {asked.Member ?? ""}") is not [var certificate] ? Rulebook.NotFound
         : certificate.State == CertificateState.Revoked ? Rulebook.TrainingVersion
         : TrainingNotices.Send(TrainingNoticeKind.Revoked, id, certificate.Member, now)

@@ -18,7 +18,7 @@ public sealed record HallCode(string Title, string NodeName, HalfDay? HalfDay, s
 public sealed class CheckIns(CommandRunner commands, HubDatabase database, ClassStore store, Certificates certificates, TrainingNotices notices, TimeProvider clock) : IFeature
 {
     private const int MaxTries = 10;
-    private const long CodeMs = ClassRules.CodeSeconds * 1_000;
+    private const long CodeMs = RollingCode.CodeSeconds * 1_000;
 
     public async Task<HallCode?> Hall(Actor by, string id)
     {
@@ -32,7 +32,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
         return !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? idle : idle with
         {
             HalfDay = row.HalfDays[nth],
-            Code = ClassRules.Code(row.Secret, now),
+            Code = RollingCode.Code(row.Secret, now),
             CheckedIn = await database.First<long>($"select count(*) from training_check_in where class = {id} and nth = {nth}"),
         };
     }
@@ -42,7 +42,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
         : await store.IsPlaced(id, by.Member) != true ? Rulebook.TrainingNoPlace
         : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? Rulebook.TrainingCheckInTime
         : await CountTry(id, by.Member, nth) is { } refusal ? refusal
-        : !ClassRules.IsCode(row.Secret, asked.Code, now) ? Rulebook.TrainingCode
+        : !RollingCode.IsCode(row.Secret, asked.Code, now) ? Rulebook.TrainingCode
         : await Add(row, by.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>

@@ -97,7 +97,7 @@ public sealed class ClassQueries(
     }
 
     /// <summary>What the members of a branch can join now.</summary>
-    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor by, string node) => Briefs(by, $"{IsOpen} and c.node in ({TrainingRights.Lines([node])})");
+    internal Task<IReadOnlyList<ClassBrief>> OpenTo(Actor by, string node) => Briefs(by, $"{IsOpen} and c.node in ({NodeLines.Of([node])})");
 
     private async Task<ClassTotals> Totals(Sql below, DateTimeOffset since) => (await database.First<ClassTotals>($"""
         with held as (

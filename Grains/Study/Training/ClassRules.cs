@@ -1,5 +1,4 @@
 using System.Globalization;
-using OtpNet;
 
 namespace Grains.Study;
 
@@ -11,8 +10,6 @@ public static class ClassRules
     public const int MaxPlaces = 2_000;
     public const int MaxTitle = 60;
     public const int MaxText = 2_000;
-    public const int CodeSeconds = 30;
-    private const int MaxLine = 200;
     private const int MaxCurriculum = 10_000;
     private const int MaxHalfDays = 60;
     private const int MaxQuestions = 50;
@@ -21,11 +18,6 @@ public static class ClassRules
     private static readonly TimeSpan ShortestHalfDay = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan LongestHalfDay = TimeSpan.FromHours(6);
     private static readonly TimeSpan EarlyCheckIn = TimeSpan.FromMinutes(30);
-    /// <summary>Time to finish typing a code that has just left the screen.</summary>
-    private static readonly TimeSpan CodeGrace = TimeSpan.FromSeconds(5);
-
-    /// <summary>A required line of text, cleaned; null if it is empty or too long.</summary>
-    public static string? Line(string? typed, int max = MaxLine) => PlainText.Clean(typed) is { Length: > 0 } text && PlainText.CodePoints(text) <= max ? text : null;
 
     /// <summary>Cleans what was typed, and drops the fields that don't apply to this kind of training.</summary>
     public static ClassPlan Clean(ClassPlan plan)
@@ -52,7 +44,7 @@ public static class ClassRules
 
     /// <summary>Whether a cleaned plan can be stored as a draft.</summary>
     public static Refusal? AskDraft(ClassPlan plan, DateTimeOffset now) =>
-        Line(plan.Title, MaxTitle) is null || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
+        PlainText.Line(plan.Title, MaxTitle) is null || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
             || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText) ? Rulebook.TrainingText
         : plan.ExamMinutes is < 1 or > MaxExamMinutes ? Rulebook.TrainingQuestions
         : plan.Online ? (plan.Hours is > 0 and <= MaxCourseHours && HourRules.IsWholeOrHalf(plan.Hours) ? null : Rulebook.TrainingCourse)
@@ -74,15 +66,6 @@ public static class ClassRules
     /// <summary>The index of the half-day that the hall's code is for right now.</summary>
     public static int? CurrentHalfDay(HalfDay[] halfDays, DateTimeOffset now) =>
         Array.FindIndex(halfDays, it => CheckInHasOpened(it, now) && now.ToUnixTimeMilliseconds() < it.EndsAt) is >= 0 and var nth ? nth : null;
-
-    /// <summary>The six digits on the hall's screen (RFC 6238). Every web node derives the same code, and nothing is stored.</summary>
-    public static string Code(string secret, DateTimeOffset at) => new Totp(Convert.FromHexString(secret), CodeSeconds, OtpHashMode.Sha256).ComputeTotp(at.UtcDateTime);
-
-    public static bool IsCode(string secret, string? typed, DateTimeOffset now)
-    {
-        var digits = string.Concat((typed ?? "").Where(static it => !char.IsWhiteSpace(it)).Select(RegistrationNumber.Narrow));
-        return digits == Code(secret, now) || digits == Code(secret, now - CodeGrace);
-    }
 
     /// <summary>The result out of 100, rounded down.</summary>
     public static int Score(QuizQuestion[] questions, string answers) => questions.Zip(answers).Count(static it => it.First.Right == it.Second - '0') * 100 / questions.Length;

@@ -64,7 +64,7 @@ public sealed class Classes(
             .May($"delete from training_half_day where class = {id}").Must($"delete from training_class where id = {id}").Audit(TrainingActions.Cancel, row.Node, id)
         : row.State == ClassState.Cancelled ? Rulebook.TrainingClosed
         : row.HasRecords && !row.Online ? Rulebook.TrainingStarted
-        : ClassRules.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
+        : PlainText.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
         : new Changes()
             .Must($"""
                 update training_class set state = {ClassState.Cancelled}, cancel_reason = {reason}, version = version + 1
@@ -95,7 +95,7 @@ public sealed class Classes(
         var plan = ClassRules.Clean(asked.Plan);
         return ClassRules.AskDraft(plan, now) is { } refusal ? refusal
             : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? Rulebook.TrainingQuestions
-            : plan.Base is not null && await database.First<string>($"select id from training_base where id = {plan.Base} and node in ({TrainingRights.Lines([node])})") is null ? Rulebook.NotFound
+            : plan.Base is not null && await database.First<string>($"select id from training_base where id = {plan.Base} and node in ({NodeLines.Of([node])})") is null ? Rulebook.NotFound
             : await save(plan, questions);
     }
 

@@ -1,4 +1,3 @@
-using Grains.Cases;
 using Storage;
 
 namespace Grains.Study;

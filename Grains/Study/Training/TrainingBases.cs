@@ -34,10 +34,10 @@ public sealed class TrainingBases(
 {
     private const int MaxHosts = 20;
 
-    public Task<IReadOnlyList<BaseBrief>> For(Actor by) => List(TrainingRights.Lines(by));
+    public Task<IReadOnlyList<BaseBrief>> For(Actor by) => List(NodeLines.Of(by));
 
     /// <summary>The bases where a node can hold classes: its own and those above it.</summary>
-    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor by, string node) => await Organises(by, node) ? await List(TrainingRights.Lines([node])) : null;
+    public async Task<IReadOnlyList<BaseBrief>?> OfNode(Actor by, string node) => await Organises(by, node) ? await List(NodeLines.Of([node])) : null;
 
     public async Task<BaseView?> View(Actor by, string id)
     {
@@ -104,8 +104,8 @@ public sealed class TrainingBases(
     private static Changes Write(string id, string node, SaveBase asked)
     {
         var about = PlainText.Clean(asked.About, lines: true);
-        var hosts = (asked.Hosts ?? []).Select(static it => ClassRules.Line(it, ClassRules.MaxTitle)).Distinct().ToList();
-        return ClassRules.Line(asked.Name, ClassRules.MaxTitle) is not { } name || ClassRules.Line(asked.Address) is not { } address
+        var hosts = (asked.Hosts ?? []).Select(static it => PlainText.Line(it, ClassRules.MaxTitle)).Distinct().ToList();
+        return PlainText.Line(asked.Name, ClassRules.MaxTitle) is not { } name || PlainText.Line(asked.Address) is not { } address
             || PlainText.CodePoints(about) > ClassRules.MaxText || hosts.Count is 0 or > MaxHosts || hosts.Contains(null) ? Rulebook.TrainingBase
             : new Changes().Audit(TrainingActions.Base, node, id).Answer(id).Must($"""
                 insert into training_base (id, node, name, address, about, hosts) values ({id}, {node}, {name}, {address}, {about}, {string.Join('\n', hosts)})
@@ -121,7 +121,7 @@ public sealed class TrainingBases(
     private async Task<BaseRow?> Find(Actor by, string id)
     {
         var row = await database.First<BaseRow>($"""
-            select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts, case when b.node in ({TrainingRights.Lines(by)}) then 1 else 0 end as can_visit
+            select b.node, n.name as node_name, n.path, b.name, b.address, b.about, b.hosts, case when b.node in ({NodeLines.Of(by)}) then 1 else 0 end as can_visit
             from training_base b join node n on n.id = b.node where b.id = {id}
             """);
         return row is null ? null : TrainingRights.Organises(by, row.Path) ? row with { CanManage = true } : row.CanVisit ? row : null;

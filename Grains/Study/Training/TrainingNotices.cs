@@ -49,7 +49,7 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
     /// <summary>Reloads the desks of a class's organisers. An online course has no list of people to reload.</summary>
     internal async Task<Changes> RefreshDesk(string id)
     {
-        var roles = Array.ConvertAll(TrainingRights.Roles, static role => role.ToString());
+        var roles = Array.ConvertAll(Rights.OrganisingRoles, static role => role.ToString());
         return await database.First<string>($"select n.path from training_class c join node n on n.id = c.node where c.id = {id} and c.online = 0") is { } path
             ? await Refresh(id, OfficersAlong(path, roles), DeskChanged)
             : new Changes();

@@ -28,7 +28,7 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
 
     public Task<Refusal?> Set(Actor by, SetTrainingPolicy asked) => commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
-        : ClassRules.Line(asked.Reason) is not { } reason || ClassRules.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
+        : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
         : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours || asked.CertificateYears is < 1 or > MaxYears || asked.Since < calendar.DateOf(now) ? Rulebook.TrainingPolicy
         : asked.Version != (await Latest()).Version ? Rulebook.TrainingVersion
         : new Changes().Audit(TrainingActions.Policy, "training-policy", $"version {asked.Version + 1}").Must($"""

@@ -1,7 +1,5 @@
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
-using Storage.Journal;
 
 namespace Grains.Supervision;
 
@@ -54,19 +52,4 @@ public sealed class AssessmentFigures(HubDatabase database, WorkingDays workingD
                 .Select(static same => new NodeShare(same.Key.Node, same.Key.Path, same.Count(static it => it.DecidedAt < it.Due.Ms()), same.Count())),
         ];
     }
-}
-
-/// <summary>Notes when a flag came and for which organisation, without who raised it.</summary>
-internal sealed record FlagRaised(long Seq, DateTimeOffset At) : IRoomFact
-{
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"""
-        insert into flag_time (gathering, seq, nth, at, node)
-        values ({gathering}, {Seq}, (select count(*) from flag_time where gathering = {gathering} and seq = {Seq}), {At}, coalesce(
-            (select node from gathering where id = {gathering}), (select node from chat where id = {gathering}), (select node from study_item where id = {gathering}), ''))
-        """);
-}
-
-internal sealed record FlagsDecided(long Seq, DateTimeOffset At) : IRoomFact
-{
-    RowWrite IRoomFact.Row(string gathering) => Sql.May($"update flag_time set decided_at = {At} where gathering = {gathering} and seq = {Seq} and decided_at is null");
 }

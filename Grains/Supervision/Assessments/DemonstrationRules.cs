@@ -23,7 +23,7 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
     /// <summary>A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.</summary>
     internal async Task<Refusal?> AskProgramme(Actor by, NodeRow node, string programme)
     {
-        string[] line = [.. by.Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null).SelectMany(static it => KeeperLine.Of(it.Path))];
+        string[] line = [.. by.Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null).SelectMany(static it => NodePaths.Upwards(it.Path))];
         return PlainText.CodePoints(programme) > ProgrammeMost
             || (programme.Length == 0 && await database.First<long>($"select count(*) from enterprise where node in {line} and state = 'Active' and cover = 'Own'") == 0)
             ? Rulebook.DemonstrationProgramme : null;

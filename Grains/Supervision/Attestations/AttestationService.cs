@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Grains.Admin;
 using Grains.Organisation;
 using Grains.Registry;
 using Storage;

@@ -2,7 +2,7 @@ using Grains.Organisation;
 
 namespace Grains.Supervision;
 
-/// <summary>What the figures of coverage, instructors and pocket members mean.</summary>
+/// <summary>What the figures of coverage and instructors mean.</summary>
 public static class CoverageFigures
 {
     private const string RunningZh = "本辖区登记在营的全部企业";
@@ -37,9 +37,4 @@ public static class CoverageFigures
         "visited", "企业走访", "Enterprises visited",
         "其中本期走访过的企业", "those of them that were visited in the period",
         "本期有指导员或委员联系的在营企业", "running enterprises assigned to an instructor or a committee member in the period");
-
-    public static readonly Definition FoundAgain = new(
-        "foundAgain", "口袋党员找回", "Pocket members found again",
-        "其中在邀请或寻访后 12 个月内转为在册的党员，每人只算一次", "those of them who were registered within 12 months of an invitation or visit, each counted once",
-        "受到邀请或寻访的党员", "members who were invited or visited");
 }

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 using Storage.Queries;
@@ -258,7 +257,7 @@ public sealed class CoverageService(
         Actor by, string node, string? request, string? id, string command, string action, Func<NodeRow, DateTimeOffset, Task<Changes>> decide) =>
         commands.Run(by.Member, request, $"{node}/{id}/{command}", async now =>
         {
-            if (!Room.IsClientId(id))
+            if (!RequestId.IsValid(id))
             {
                 return Rulebook.Invalid;
             }

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Gatherings;
 
 namespace Grains.Supervision;
 

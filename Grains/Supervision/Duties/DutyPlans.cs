@@ -1,5 +1,3 @@
-using Grains.Gatherings;
-using Grains.Organisation;
 using Storage;
 
 namespace Grains.Supervision;
@@ -14,7 +12,7 @@ public sealed class DutyPlans(HubDatabase database, HubCalendar calendar) : IFea
         var coming = await database.Query<DutyGathering>($"""
             {DutyGathering.Select}
             where g.state in ('Planned', 'Open') and g.trial = 0 and g.node_path = n.path and g.opens_at > {now.AddDays(-1)} and n.id in (
-                select id from node where id in {all.SelectMany(static it => KeeperLine.Of(it.Path)).Distinct().ToArray()}
+                select id from node where id in {all.SelectMany(static it => NodePaths.Upwards(it.Path)).Distinct().ToArray()}
                 union select id from node where parent in {all.Select(static it => it.Id).ToArray()} and kind = 'Group')
             order by g.opens_at, g.id
             """);

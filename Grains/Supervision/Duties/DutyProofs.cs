@@ -2,7 +2,7 @@ using Grains.Gatherings;
 using Grains.Study;
 using Storage;
 using Storage.Journal;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 
 namespace Grains.Supervision;
 

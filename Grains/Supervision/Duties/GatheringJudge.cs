@@ -1,6 +1,5 @@
 using Dapper;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Storage;
 
 namespace Grains.Supervision;

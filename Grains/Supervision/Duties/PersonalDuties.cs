@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 using Storage.Queries;
@@ -34,7 +33,7 @@ public sealed class PersonalDuties(
     TimeProvider clock) : IFeature, INodeEnds
 {
     /// <summary>The kind of notice that a member's own page has changed.</summary>
-    public const string Notice = "life";
+    public const string Notice = NoticeKinds.Life;
 
     private const int TextMost = 500;
 

@@ -1,6 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
-using static Grains.Gatherings.GatheringType;
+using static Grains.Core.GatheringType;
 
 namespace Grains.Supervision;
 

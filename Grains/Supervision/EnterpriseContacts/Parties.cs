@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 
@@ -29,12 +28,12 @@ public sealed class Parties(OfficeService offices, Responsible responsible) : IF
 
     /// <summary>The nearest level above at which somebody else than the person concerned keeps the files.</summary>
     internal async Task<string[]> Above(string path, string? concerned, DateTimeOffset now) =>
-        [.. KeeperLine.Nearest(KeeperLine.Of(path), above: true, await offices.Keepers(KeeperLine.Of(path), now, default), concerned ?? "")];
+        [.. KeeperLine.Nearest(NodePaths.Upwards(path), above: true, await offices.Keepers(NodePaths.Upwards(path), now, default), concerned ?? "")];
 
     /// <summary>Those of the matters for which the officer is the nearest level above.</summary>
     internal async Task<IEnumerable<T>> NearestFor<T>(Actor officer, IReadOnlyList<T> matters, Func<T, (string Path, string? Concerned)> of, DateTimeOffset now)
     {
-        var keepers = await offices.Keepers([.. matters.SelectMany(it => KeeperLine.Of(of(it).Path)).Distinct()], now, default);
-        return matters.Where(it => KeeperLine.Nearest(KeeperLine.Of(of(it).Path), above: true, keepers, of(it).Concerned ?? "").Contains(officer.Member));
+        var keepers = await offices.Keepers([.. matters.SelectMany(it => NodePaths.Upwards(of(it).Path)).Distinct()], now, default);
+        return matters.Where(it => KeeperLine.Nearest(NodePaths.Upwards(of(it).Path), above: true, keepers, of(it).Concerned ?? "").Contains(officer.Member));
     }
 }

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Organisation;
-using Grains.Registry;
 using Storage;
 
 namespace Grains.Supervision;

@@ -160,7 +160,7 @@ public sealed class TieQueries(HubDatabase database, CoveragePolicies policies, 
         foreach (var ties in orphans.GroupBy(static it => (it.Node, it.Path, it.Kind)))
         {
             var (node, path, kind) = ties.Key;
-            var above = TreeRules.Above(path)?.Split('/')[^2] ?? node;
+            var above = NodePaths.Above(path)?.Split('/')[^2] ?? node;
             Sql around = $"select id from node where id in ({node}, {above}) union select id from node where parent = {above} and {kind} = 'Instructor'";
             var near = (await Holders(path, $"n.id in ({around}) and {TieSql.KindOfPost} = {kind}", Paging.Most, cancellation)).ToList();
             // The same organisation is nearer than those beside and above it.

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Storage;
 
 namespace Grains.Supervision;

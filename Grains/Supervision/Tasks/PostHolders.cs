@@ -11,7 +11,7 @@ public sealed class PostHolders(HubDatabase database, Responsible responsible, T
         var (now, distinct) = (clock.Now(), paths.Distinct().ToArray());
         var posts = await database.Query<(string Node, Role Role, string Member, string Name)>($"""
             select o.node, o.role, o.member, m.name from office o join member m on m.id = o.member
-            where o.node in {distinct.SelectMany(KeeperLine.Of).Distinct().ToArray()} and o.ended_at is null and (o.until is null or o.until > {now}) order by o.since, o.member
+            where o.node in {distinct.SelectMany(NodePaths.Upwards).Distinct().ToArray()} and o.ended_at is null and (o.until is null or o.until > {now}) order by o.since, o.member
             """);
         return new Holders(
             posts.ToLookup(static it => (it.Node, it.Role), static it => it.Member), await responsible.Along(distinct, now),
@@ -23,12 +23,12 @@ public sealed class PostHolders(HubDatabase database, Responsible responsible, T
 internal sealed class Holders(ILookup<(string Node, Role Role), string> posts, Leaders leaders, Dictionary<string, string> names)
 {
     /// <summary>While a post is vacant, whoever has to act for its organisation stands in.</summary>
-    public string[] At(string path, Role role) => posts[(KeeperLine.Of(path)[0], role)].ToArray() is { Length: > 0 } held ? held : leaders.Acting(path);
+    public string[] At(string path, Role role) => posts[(NodePaths.Upwards(path)[0], role)].ToArray() is { Length: > 0 } held ? held : leaders.Acting(path);
 
     /// <summary>Nobody is above the root, so there its own secretary is the last to be told.</summary>
     public string[] Above(string path) => leaders.Above(path) is { Length: > 0 } above ? above : leaders.Acting(path);
 
-    public bool IsVacant(string path, Role role) => !posts.Contains((KeeperLine.Of(path)[0], role));
+    public bool IsVacant(string path, Role role) => !posts.Contains((NodePaths.Upwards(path)[0], role));
 
     public bool Holds(Actor actor, string path, Role role) => At(path, role).Contains(actor.Member);
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 

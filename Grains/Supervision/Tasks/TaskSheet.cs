@@ -1,5 +1,4 @@
 using System.Globalization;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 

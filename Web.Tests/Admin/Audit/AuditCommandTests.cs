@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Grains.Core;
 using Grains.Organisation;
 using Silo.Commands;
 using Storage;

@@ -1,4 +1,5 @@
 using Grains.Cases;
+using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Support;
 

@@ -5,8 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Cases;
 using Web.Core;
-using Web.Hosting;
-using Web.Registry;
 using Web.Tests.Support;
 
 namespace Web.Tests.Cases;

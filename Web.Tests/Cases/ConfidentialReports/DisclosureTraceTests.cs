@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 using SkiaSharp;
 using Storage;
 using Web.Cases;
-using Web.Hosting;
+using Web.Core;
 using Web.Tests.Matrix;
 using Web.Tests.Support;
 

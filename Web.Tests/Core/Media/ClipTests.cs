@@ -4,7 +4,7 @@ using System.Text.Json;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Core;
-using Web.Study;
+using Web.Live;
 using Web.Tests.Study;
 using Web.Tests.Support;
 

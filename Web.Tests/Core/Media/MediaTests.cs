@@ -1,4 +1,5 @@
 using System.Net;
+using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

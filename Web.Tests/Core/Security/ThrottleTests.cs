@@ -1,7 +1,7 @@
 using System.Net;
 using System.Threading.RateLimiting;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Hosting;
+using Web.Core;
 using Web.Organisation;
 using Web.Tests.Support;
 

@@ -1,10 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Grains.Admin;
 using Grains.Core;
 using Grains.Dues;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Registry;
 using Microsoft.AspNetCore.Builder;

@@ -1,5 +1,5 @@
 using System.Net;
-using Grains.Gatherings;
+using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Tests.Support;

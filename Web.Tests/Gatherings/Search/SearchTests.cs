@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Grains.Core;
 using Grains.Gatherings;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Tests.Live;

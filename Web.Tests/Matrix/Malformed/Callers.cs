@@ -1,4 +1,3 @@
-using Grains.Admin;
 using Grains.Core;
 using Grains.Dues;
 using Grains.Organisation;

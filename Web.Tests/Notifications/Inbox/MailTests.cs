@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Grains.Core;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Web;
-using Grains.Notifications;
+using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

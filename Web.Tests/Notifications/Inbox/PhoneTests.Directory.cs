@@ -1,5 +1,6 @@
 using System.Net;
 using Grains.Admin;
+using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Silo.Simulate;

@@ -1,3 +1,4 @@
+using Grains.Core;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

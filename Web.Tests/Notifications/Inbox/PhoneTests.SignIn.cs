@@ -1,5 +1,5 @@
 using System.Net;
-using Grains.Organisation;
+using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Organisation;
 using Web.Tests.Support;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
+using Grains.Core;
 using Grains.Gatherings;
 using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Grains.Core;
-using Grains.Dues;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
@@ -56,7 +55,7 @@ public sealed class ClaimTests(HubServer hub) : IAsyncLifetime
         await _phone.SignInAsync(second.Phone!, NewBranch.Password);
         Assert.Empty(await _branch.ClaimsAsync());
         var database = hub.Services.GetRequiredService<HubDatabase>();
-        Assert.Equal(_branch.Secretary.Id, await database.First<string>($"select {DuesLock.Issuer(first.Id)}"));
+        Assert.Equal(_branch.Secretary.Id, await database.First<string>($"select {IdentityLock.Issuer(first.Id)}"));
         Assert.Equal(0, await NotJoinedAsync());
 
         async Task<int> NotJoinedAsync()

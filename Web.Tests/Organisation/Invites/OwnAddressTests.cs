@@ -1,5 +1,5 @@
 using System.Net;
-using Web.Hosting;
+using Web.Core;
 
 namespace Web.Tests.Organisation;
 

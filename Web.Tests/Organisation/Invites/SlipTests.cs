@@ -1,6 +1,5 @@
 using System.Net;
 using Grains.Core;
-using Grains.Dues;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
@@ -144,7 +143,7 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
 
         (await AcceptAsync(phone, await _branch.SlipAsync(member))).Expect(HttpStatusCode.OK);
 
-        Assert.Equal(_branch.Secretary.Id, await Database.First<string>($"select {DuesLock.Issuer(member.Id)}"));
+        Assert.Equal(_branch.Secretary.Id, await Database.First<string>($"select {IdentityLock.Issuer(member.Id)}"));
     }
 
     [Fact]

@@ -6,7 +6,7 @@ using Grains.Core;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
-using Web.Registry;
+using Web.Organisation;
 using Web.Tests.Support;
 
 namespace Web.Tests.Organisation;

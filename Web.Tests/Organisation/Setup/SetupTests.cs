@@ -100,7 +100,7 @@ public sealed class SetupTests : IAsyncLifetime
             (await phone.SendAsync("/api/join/slip/accept", new { code, password = NewBranch.Password })).Expect(HttpStatusCode.OK);
         }
 
-        Assert.Equal((false, true), (await DuesLock.IsOn(Database, "m-b"), await DuesLock.IsOn(Database, "m-later")));
+        Assert.Equal((false, true), (await IdentityLock.IsOn(Database, "m-b"), await IdentityLock.IsOn(Database, "m-later")));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Grains.Admin;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;

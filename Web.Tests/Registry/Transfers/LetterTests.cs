@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;

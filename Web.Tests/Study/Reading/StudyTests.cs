@@ -3,7 +3,7 @@ using System.Net;
 using Grains.Core;
 using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
-using Web.Study;
+using Web.Live;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;

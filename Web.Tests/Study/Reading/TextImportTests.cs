@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using SkiaSharp;
+using Web.Core;
 using Web.Study;
 using Web.Tests.Support;
 using static Web.Tests.Study.WordFiles;

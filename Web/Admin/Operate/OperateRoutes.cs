@@ -1,12 +1,11 @@
 using Grains.Admin;
 using Grains.Gatherings;
-using Grains.Notifications;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Admin;
 

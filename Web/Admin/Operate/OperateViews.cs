@@ -1,6 +1,5 @@
-using Grains.Admin;
 using Grains.Gatherings;
-using Grains.Notifications;
+using Grains.Organisation;
 
 namespace Web.Admin;
 

@@ -30,7 +30,7 @@ public sealed class AdminRoutes : IRoutes
     private static async Task<Answer> SignOut(HttpContext context, OperatorSessions sessions)
     {
         await sessions.End(OperatorHandler.SessionOf(context.Request)!);
-        context.Response.Cookies.Delete(OperatorHandler.Name, SessionCookie.Options(context.Request, null));
+        context.Response.Cookies.Delete(Caller.OperatorScheme, SessionCookie.Options(context.Request, null));
         return Answers.Done(null);
     }
 

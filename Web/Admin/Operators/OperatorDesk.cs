@@ -55,7 +55,7 @@ public sealed class OperatorDesk(
             return refusal;
         }
 
-        context.Response.Cookies.Append(OperatorHandler.Name, token, SessionCookie.Options(context.Request, null));
+        context.Response.Cookies.Append(Caller.OperatorScheme, token, SessionCookie.Options(context.Request, null));
         return account.Operator;
     }
 

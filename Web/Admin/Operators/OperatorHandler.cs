@@ -14,11 +14,9 @@ namespace Web.Admin;
 public sealed class OperatorHandler(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder, OperatorSessions sessions)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
-    /// <summary>Of the scheme and of the cookie.</summary>
-    public const string Name = "hub-operator";
 
     /// <summary>The id of the session that the request's cookie names.</summary>
-    public static string? SessionOf(HttpRequest request) => request.Cookies[Name] is { } token ? SessionToken.IdOf(token) : null;
+    public static string? SessionOf(HttpRequest request) => request.Cookies[Caller.OperatorScheme] is { } token ? SessionToken.IdOf(token) : null;
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
@@ -28,8 +26,8 @@ public sealed class OperatorHandler(IOptionsMonitor<AuthenticationSchemeOptions>
         }
 
         Context.Features.Set(new Operating(found));
-        var identity = new ClaimsIdentity(found.Duties.Select(static duty => new Claim(ClaimTypes.Role, $"{duty}")), Name);
-        return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Name));
+        var identity = new ClaimsIdentity(found.Duties.Select(static duty => new Claim(ClaimTypes.Role, $"{duty}")), Caller.OperatorScheme);
+        return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Caller.OperatorScheme));
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties) => Answers.Write(Context, Rulebook.OperatorSignedOut);

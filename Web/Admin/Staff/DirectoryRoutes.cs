@@ -1,5 +1,4 @@
 using Grains.Admin;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Registry;
 using Microsoft.AspNetCore.Builder;
@@ -7,7 +6,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Admin;
 

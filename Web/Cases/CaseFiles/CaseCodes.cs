@@ -1,8 +1,6 @@
 using Grains.Cases;
 using Microsoft.AspNetCore.Http;
 using Web.Core;
-using Web.Organisation;
-using Web.Registry;
 
 namespace Web.Cases;
 

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Memory;
 using Web.Core;
-using Web.Registry;
 
 namespace Web.Cases;
 

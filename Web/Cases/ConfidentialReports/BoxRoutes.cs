@@ -6,9 +6,6 @@ using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Core;
-using Web.Hosting;
-using Web.Registry;
-using Web.Study;
 
 namespace Web.Cases;
 

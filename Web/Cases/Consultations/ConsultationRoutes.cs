@@ -1,5 +1,4 @@
 using Grains.Cases;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -8,7 +7,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Web.Core;
 using Web.Gatherings;
-using Web.Live;
 using Web.Organisation;
 
 namespace Web.Cases;
@@ -128,7 +126,7 @@ public sealed class ConsultationRoutes : IRoutes
     // A picture that is not the caller's own for this very consultation looks like one that does not exist.
     private static async Task<Refusal?> AskPicture(PictureRef? picture, string id, Acting by, PictureGate pictures, CancellationToken cancellation) =>
         picture is null ? null
-        : !Shape.Picture(new PictureAsk(picture.Media, picture.Width, picture.Height)) ? Rulebook.Invalid
+        : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
         : await pictures.AskConsultAsync(id, by.Actor.Member, picture, cancellation);
 
     internal static long Limit(IOptions<ConsultationOptions> options) => (long)options.Value.FirstReplyLimit.TotalSeconds;

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Scalar.AspNetCore;
-using Web.Admin;
 
 namespace Web.Core;
 
@@ -23,7 +22,7 @@ public sealed class DocumentRoutes : IRoutes
     {
         // Operators set up webhooks, and are often no members.
         var docs = api.MapGroup("").AllowAnonymous().ExcludeFromDescription().AddEndpointFilter(static async (call, next) =>
-            call.HttpContext is var context && (context.User.Identity?.IsAuthenticated == true || (await context.AuthenticateAsync(OperatorHandler.Name)).Succeeded)
+            call.HttpContext is var context && (context.User.Identity?.IsAuthenticated == true || (await context.AuthenticateAsync(Caller.OperatorScheme)).Succeeded)
                 ? await next(call) : Answers.Refused(Rulebook.NotSignedIn));
         // Working it out takes many seconds, so the hub carries the client's copy, which a test holds to the routes.
         docs.MapGet("/openapi.json", static () => Results.Stream(typeof(DocumentRoutes).Assembly.GetManifestResourceStream("openapi.json")!, "application/json"));

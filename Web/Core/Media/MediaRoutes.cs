@@ -1,12 +1,10 @@
 using Grains.Gatherings;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Net.Http.Headers;
 using Storage;
-using Web.Organisation;
 
 namespace Web.Core;
 
@@ -47,7 +45,7 @@ public sealed class MediaRoutes : IRoutes
         }
 
         var chat = gathering is { Length: > 0 } && Chat.Is(gathering);
-        var most = gathering is { Length: > 0 } && !StudyRules.IsItem(gathering) ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
+        var most = gathering is { Length: > 0 } && !Threads.IsStudyItem(gathering) ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
         // Before a refusal too: where the rest of the body may not come in, the connection ends and nobody reads the refusal.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -83,7 +81,7 @@ public sealed class MediaRoutes : IRoutes
         {
             Recording.RemoveLocation(file);
             var kept = await media.SaveAsync(
-                new NewMedia(member, gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = ChatLimits.FileMost }, file, cancellation);
+                new NewMedia(member, gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = UploadLimits.FileMost }, file, cancellation);
             return Answers.Created(new FileRef(kept.Id, kept.Name!, kept.Bytes));
         }
 

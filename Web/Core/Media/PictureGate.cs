@@ -4,7 +4,6 @@ using Grains.Organisation;
 using Grains.Registry;
 using Grains.Study;
 using Web.Gatherings;
-using Web.Live;
 
 namespace Web.Core;
 
@@ -16,7 +15,7 @@ public sealed class PictureGate(
     /// <summary>Null: the member may speak there now. Someone the roster does not cover is told that it is not there.</summary>
     public async Task<Refusal?> AskUploadAsync(string gathering, string member, CancellationToken cancellation)
     {
-        if (StudyRules.IsItem(gathering))
+        if (Threads.IsStudyItem(gathering))
         {
             return await organisation.Actor(member, cancellation) is { } by && await reflections.Officer(by, gathering) is not null ? null : Rulebook.NotFound;
         }
@@ -25,7 +24,7 @@ public sealed class PictureGate(
         {
             return await chats.Since(gathering, member, cancellation) is null ? Rulebook.NotFound
                 : await log.IsMuted(gathering, member, cancellation) ? Rulebook.PostMuted
-                : await chats.Bytes(gathering, cancellation) >= ChatLimits.AllMost ? Rulebook.ChatFull
+                : await chats.Bytes(gathering, cancellation) >= UploadLimits.ChatMost ? Rulebook.ChatFull
                 : null;
         }
 
@@ -118,7 +117,7 @@ public sealed class PictureGate(
     {
         { Purpose: MediaPurpose.Illustration, Gathering: { } item } =>
             await organisation.Actor(member, cancellation) is { } reader && await illustrations.MaySee(reader, item, row.Id, cancellation),
-        { Gathering: { } item } when StudyRules.IsItem(item) =>
+        { Gathering: { } item } when Threads.IsStudyItem(item) =>
             await organisation.Actor(member, cancellation) is { } actor && await reflections.MayHear(actor, item, row.Owner, row.Id, cancellation),
         { Gathering: { } chat } when Chat.Is(chat) => await MaySeeInChatAsync(row, chat, member, cancellation),
         // What is hidden is shown to those alone who may judge it.

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
@@ -68,7 +67,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 
         return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? RoomLimits.VideoSeconds : RoomLimits.ClipSeconds) ? null : Rulebook.ClipSize
+            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? UploadLimits.VideoSeconds : UploadLimits.ClipSeconds) ? null : Rulebook.ClipSize
             : Picture is null ? Rulebook.Invalid : null;
     }
 
@@ -103,7 +102,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
             case "file" when chat && File is null:
                 FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
                 File = spools.Create();
-                return FileName.Length is 0 or > ChatLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, ChatLimits.FileMost, cancellation)
+                return FileName.Length is 0 or > UploadLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
                     ? Rulebook.FileSize : null;
             case "seconds":
                 var digits = new byte[8];

@@ -1,9 +1,6 @@
-using Grains.Admin;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Admin;
-using Web.Organisation;
 
 namespace Web.Core;
 

@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
-using Grains.Dues;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using Web.Cases;
-using Web.Organisation;
 
 namespace Web.Core;
 
@@ -32,13 +29,13 @@ public sealed partial class OwnOrigin(RequestDelegate next, ILogger<OwnOrigin> l
         }
 
         // No browser adds a token by itself, and cookies do not count beside one.
-        if (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method) || TokenGate.HasToken(request))
+        if (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method) || Caller.HasToken(request))
         {
             return true;
         }
 
         // A payment provider cannot send the header, and has no session that could be misused.
-        return (request.Headers[Header] == "1" || (request.Path.StartsWithSegments(Orders.CallbackPath) && request.Headers.Cookie.Count == 0))
+        return (request.Headers[Header] == "1" || (request.Path.StartsWithSegments(CallbackPaths.Payments) && request.Headers.Cookie.Count == 0))
             && IsOwn(request) != false
             && IsOwnPage(request);
     }

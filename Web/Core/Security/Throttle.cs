@@ -1,8 +1,6 @@
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
-using Web.Hosting;
-using Web.Organisation;
 
 namespace Web.Core;
 

@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Gatherings;
 
@@ -55,7 +54,7 @@ public sealed class ChatRoutes : IRoutes
         await chats.Since(id, by.Actor.Member, cancellation) is null ? Rulebook.NotFound
         : new ChatFilesView(
             await chats.Files(id, before is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(at, 0, ChatView.MomentMost)) : null, FilesMost, cancellation),
-            await chats.Bytes(id, cancellation), ChatLimits.AllMost);
+            await chats.Bytes(id, cancellation), UploadLimits.ChatMost);
 
     /// <summary>For those who lead the chat, but for what is said of one of them.</summary>
     private static async Task<Answer<ChatFlagsView>> Flags(string id, Acting by, ChatQueries chats, CancellationToken cancellation) =>

@@ -1,11 +1,9 @@
 using Grains.Gatherings;
-using Grains.Registry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Gatherings;
 
@@ -20,7 +18,6 @@ public sealed class MinutesRoutes : IRoutes
         api.MapPost("/gatherings/{id}/published", (PublishDecision asked, Entrance? entrance, PublishedDecisions decisions) =>
             entrance.RunAsOfficer(it => decisions.Set(it.Actor, it.Gathering, asked)));
         api.MapGet("/decisions", Decisions);
-        api.MapGet("/gatherings/{id}/mark", Mark);
         api.MapPost("/gatherings/{id}/catch-up", (CatchUpRequest asked, Entrance? entrance, CatchUps catchUps) =>
             entrance.Run(it => catchUps.Finish(it.Actor, it.Gathering.Charter, asked)));
     }
@@ -65,27 +62,7 @@ public sealed class MinutesRoutes : IRoutes
         var meetings = await decisions.For(by, after);
         return new CommitteeMeetingsView(meetings, meetings.Length == Paging.Default ? after + meetings.Length : null);
     }
-
-    private static async Task<Answer<OwnMarkView>> Mark(Entrance? entrance, OwnMarks marks, CatchUps catchUps, CorrectionService corrections, OpenDisputes disputes)
-    {
-        if (entrance is null)
-        {
-            return Rulebook.NotFound;
-        }
-
-        var (charter, member) = (entrance.Gathering.Charter, entrance.Actor.Member);
-        var dispute = (await corrections.OfMember(member)).Where(it => it.About == charter.Id && it.State != CorrectionState.Withdrawn).MaxBy(static it => (it.FiledAt, it.Level));
-        return new OwnMarkView(
-            await marks.Of(entrance.Gathering, member), OwnMarks.Choices(charter.Type), dispute, await catchUps.Pending(charter.Id, member),
-            await catchUps.Notes(charter.Id, RosterScope.KeepsAttendance(charter, entrance.Actor) ? null : member),
-            (await disputes.FirstMarks(charter.Id)).TryGetValue(member, out var first) ? first : null);
-    }
 }
 
 /// <summary>A page of 党务公开. <paramref name="Next"/> is the <c>after</c> of the next page.</summary>
 public sealed record CommitteeMeetingsView(CommitteeMeeting[] Items, int? Next);
-
-/// <summary>The caller's mark at a meeting, and what they can do about it.</summary>
-/// <param name="Choices">The marks that 有误 can ask for.</param>
-/// <param name="Notes">The caller's own 补学; for the node's officers, everybody's.</param>
-public sealed record OwnMarkView(MeetingMark? Mark, MeetingMark[] Choices, Correction? Dispute, CatchUpTask? CatchUp, IReadOnlyList<CatchUpNote> Notes, MeetingMark? CorrectedFrom);

@@ -1,6 +1,5 @@
 using System.Text;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -8,7 +7,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Options;
 using Storage.Queries;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Gatherings;
 

@@ -44,7 +44,7 @@ public sealed class PaperRoutes : IRoutes
         }
 
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
-        if (title.Length is 0 or > ChatLimits.FileNameLength)
+        if (title.Length is 0 or > UploadLimits.FileNameLength)
         {
             return Rulebook.PaperName;
         }

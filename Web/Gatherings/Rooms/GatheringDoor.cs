@@ -3,8 +3,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Storage.Queries;
-using Web.Live;
-using Web.Organisation;
+using Web.Core;
 
 namespace Web.Gatherings;
 

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Web.Live;
 
 namespace Web.Gatherings;
 
@@ -14,7 +13,7 @@ public sealed record SummonRequest(
     [Optional] bool Sms, [Optional] bool Guests, Emergency? Emergency = null, string? Place = null,
     AgendaItem[]? Agenda = null, string? Recorder = null, bool? Trial = null);
 
-/// <summary>A gathering on a list: the protocol's <c>Brief</c>, which <see cref="BriefJson"/> writes to the live hub.</summary>
+/// <summary>A gathering on a list: the protocol's <c>Brief</c>, which BriefJson writes to the live hub.</summary>
 public sealed record BriefView(
     string Id, string Node, string NodeName, bool Subtree, GatheringType Type, string Topic, GatheringState State, string Summoner,
     DateTimeOffset OpensAt, DateTimeOffset? OpenedAt, DateTimeOffset ClosesAt, DateTimeOffset? ClosedAt, Counts Counts, Mine Mine)

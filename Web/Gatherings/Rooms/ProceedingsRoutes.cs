@@ -126,7 +126,7 @@ public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning
     {
         foreach (var item in agenda.Select(static it => it.Study).OfType<string>())
         {
-            if (!StudyRules.IsItem(item) || !await readers.MayRead(by, item))
+            if (!Threads.IsStudyItem(item) || !await readers.MayRead(by, item))
             {
                 return false;
             }

@@ -5,8 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Core;
-using Web.Live;
-using Web.Organisation;
 
 namespace Web.Gatherings;
 

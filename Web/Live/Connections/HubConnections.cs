@@ -3,6 +3,7 @@ using Grains.Gatherings;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.Logging;
+using Web.Core;
 using Web.Organisation;
 
 namespace Web.Live;

@@ -1,3 +1,5 @@
+using Web.Gatherings;
+
 namespace Web.Live;
 
 /// <summary>

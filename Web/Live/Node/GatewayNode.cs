@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Web.Study;
+using Web.Core;
 
 namespace Web.Live;
 

@@ -1,6 +1,5 @@
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Study;
 
 namespace Web.Live;
 

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Web.Gatherings;
 
 namespace Web.Live;
 

@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Storage.Journal;
 using Web.Core;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
+using Web.Core;
 
 namespace Web.Live;
 

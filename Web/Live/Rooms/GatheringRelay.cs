@@ -1,5 +1,6 @@
 using Grains.Gatherings;
 using Microsoft.Extensions.Logging;
+using Web.Core;
 
 namespace Web.Live;
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Web.Core;
 
 namespace Web.Live;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Study;
+using Web.Gatherings;
 
 namespace Web.Live;
 

@@ -6,6 +6,7 @@ using Grains.Organisation;
 using Grains.Study;
 using Web.Cases;
 using Web.Core;
+using Web.Gatherings;
 
 namespace Web.Live;
 

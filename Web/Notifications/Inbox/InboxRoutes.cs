@@ -1,13 +1,9 @@
-using Grains.Gatherings;
 using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Gatherings;
-using Web.Live;
-using Web.Organisation;
 
 namespace Web.Notifications;
 
@@ -42,14 +38,7 @@ public sealed class InboxRoutes : IRoutes
         api.MapGet("/me/phone/push", static async (WebPush push) => Answers.Ok(new PushKey(await push.Key())));
         api.MapPost("/me/phone/push", async (PushBrowser browser, HttpContext context, WebPush push) =>
             Answers.Done(await push.Add(context.User.Member(), browser)));
-        api.MapGet("/gatherings/{id}/reached", Reached);
     }
-
-    private static async Task<Answer<Reached>> Reached(
-        Entrance? entrance, ReachQueries reach, bool detail = false, CancellationToken cancellation = default) =>
-        entrance is null ? Rulebook.NotFound
-        : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
-        : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);
 }
 
 /// <summary>A visible page has shown what the inbox says of this place.</summary>

@@ -1,9 +1,7 @@
 using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.Options;
 using Web.Core;
 
 namespace Web.Organisation;
@@ -18,7 +16,6 @@ public sealed class EnterpriseRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/enterprises", List);
-        api.MapGet("/enterprises/{id}", Read);
         api.MapPost("/enterprises", (RegisterEnterprise asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.Register(by, asked)));
         var enterprise = api.MapGroup("/enterprises/{id}");
         enterprise.MapPost("/amend", (string id, AmendEnterprise asked, Acting by, EnterpriseService service) => TreeRoutes.Done(service.Amend(by, id, asked)));
@@ -57,32 +54,6 @@ public sealed class EnterpriseRoutes : IRoutes
             found, found.Count == Page ? new PageMark(found[^1].Name, found[^1].Id) : null, await enterprises.Coverage(path, cancellation));
     }
 
-    private static async Task<Answer<EnterprisePageView>> Read(
-        string id, Acting by, EnterpriseRegistry enterprises, TieQueries ties, MassOrganisations masses, Looks looks, IOptions<UnitPolicy> policy, CancellationToken cancellation)
-    {
-        var tied = await ties.OfEnterprises([id], cancellation);
-        if (await enterprises.One(id, cancellation) is not { } enterprise
-            || !(Rights.IsOfficerOf(by, enterprise.NodePath) || tied.Any(it => it.Held && it.Member == by.Actor.Member)))
-        {
-            return Rulebook.NotFound;
-        }
-
-        if (await looks.NoteAsync(by.Actor.Member, EnterpriseActions.Look, id, "") is { } refusal)
-        {
-            return refusal;
-        }
-
-        // Instructors see their enterprises, not the members.
-        var named = Rights.IsOfficerOf(by.Actor with { Offices = Array.FindAll(by.Actor.Offices, static it => it.Role != Role.Instructor) }, enterprise.NodePath);
-        return new EnterprisePageView(
-            enterprise,
-            named ? await enterprises.Declared(id, cancellation) : [],
-            UnitSuggestion.For(await enterprises.Facts(enterprise, cancellation), policy.Value),
-            await enterprises.Changes(id, cancellation),
-            enterprise.State == EnterpriseState.Active && TreeRules.AskBelow(by, enterprise.NodePath) is null,
-            named, tied, await ties.Visits(id, cancellation), await masses.Of(id, cancellation));
-    }
-
     internal static bool Choice<T>(string? word, out T? choice) where T : struct, Enum
     {
         choice = Enum.TryParse<T>(word, ignoreCase: true, out var parsed) && !char.IsAsciiDigit(word[0]) && Enum.IsDefined(parsed) ? parsed : null;
@@ -92,8 +63,3 @@ public sealed class EnterpriseRoutes : IRoutes
 
 /// <param name="Coverage">Running enterprises of the subtree by how they are covered.</param>
 public sealed record EnterprisesView(IReadOnlyList<Enterprise> Enterprises, PageMark? Next, IReadOnlyList<CoverCount> Coverage);
-
-/// <summary>An enterprise with its declared people, what the rules suggest, and what happened to it.</summary>
-public sealed record EnterprisePageView(
-    Enterprise Enterprise, IReadOnlyList<DeclaredMember> Declared, UnitSuggestion Suggestion, IReadOnlyList<EnterpriseChange> Changes, bool MayChange,
-    bool MayName, IReadOnlyList<Tie> Ties, IReadOnlyList<EnterpriseVisit> Visits, IReadOnlyList<MassOrganisation> MassOrganisations);

@@ -1,12 +1,11 @@
+using System.Text.Json;
 using Grains.Organisation;
-using Grains.Registry;
 using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Organisation;
 
@@ -92,7 +91,7 @@ public sealed class FindRoutes : IRoutes
 
         var actor = by.Actor;
         var below = await tree.Children(id, sector: false, null, null, Paging.Most, cancellation);
-        var (joins, here) = (Rights.IsPartyMember(actor.Category) && TransferRights.TakesMembers(node.Kind), actor.Node == id);
+        var (joins, here) = (Rights.IsPartyMember(actor.Category) && TreeRules.TakesMembers(node.Kind), actor.Node == id);
         var registered = actor.Relation == Relation.Registered;
         return new FoundCardView(
             node.Id, node.Name, Word(node.Kind), null, node.Region, [.. (await LineAsync(node.Path)).SkipLast(1)],
@@ -103,7 +102,7 @@ public sealed class FindRoutes : IRoutes
             (await tree.Line(path, cancellation)).Select(static step => new FoundStepView(step.Id, step.Name, Word(step.Kind)));
     }
 
-    private static string Word(NodeKind kind) => EnumNames.Of(kind).ToString();
+    private static string Word(NodeKind kind) => JsonNamingPolicy.CamelCase.ConvertName(kind.ToString());
 
     private static Found? LastOf(string? after) =>
         after is { Length: > 2 } && Shape.Id(after) && char.IsAsciiDigit(after[0]) && char.IsAsciiDigit(after[1])

@@ -1,5 +1,5 @@
 using Grains.Organisation;
-using Web.Hosting;
+using Web.Core;
 
 namespace Web.Organisation;
 

@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Organisation;
 

@@ -1,7 +1,6 @@
 using Grains.Cases;
 using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Registry;
 using Grains.Services;

@@ -1,4 +1,4 @@
-using Grains.Gatherings;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

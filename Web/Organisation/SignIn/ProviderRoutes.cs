@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -46,7 +45,7 @@ public sealed class ProviderRoutes : IRoutes
     private static async Task<IResult> Begin(string? to, bool scan, HttpContext context, IProvider provider)
     {
         var (place, browser) = (OwnPath(to), context.Request.Headers.UserAgent.ToString());
-        var inApp = provider.IsOwnApp(browser) || (!scan && (provider as Messenger)?.Holds(browser) != false);
+        var inApp = provider.IsOwnApp(browser) || (!scan && provider.Holds(browser));
         if (!provider.IsOn || !(inApp || scan))
         {
             return Results.Redirect(place);

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Grains.Organisation;
 using Storage.Queries;
-using Web.Hosting;
+using Web.Core;
 
 namespace Web.Organisation;
 

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage.Journal;
 

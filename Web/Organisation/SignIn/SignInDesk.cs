@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Web.Core;

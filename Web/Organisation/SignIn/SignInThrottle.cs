@@ -1,5 +1,5 @@
 using System.Threading.RateLimiting;
-using Web.Hosting;
+using Web.Core;
 
 namespace Web.Organisation;
 

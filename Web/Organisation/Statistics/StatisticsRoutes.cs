@@ -3,9 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
-using Web.Admin;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Organisation;
 

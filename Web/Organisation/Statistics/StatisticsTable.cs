@@ -3,6 +3,7 @@ using Grains.Organisation;
 using Grains.Supervision;
 using Microsoft.AspNetCore.Http;
 using Web.Core;
+using Web.Gatherings;
 
 namespace Web.Organisation;
 

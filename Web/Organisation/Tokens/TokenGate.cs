@@ -9,14 +9,11 @@ namespace Web.Organisation;
 /// <summary>Knows a program by its bearer token, and lets it through to the routes of its scopes only. Cookies sent with it are dropped.</summary>
 public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
 {
-    private const string Bearer = "Bearer ";
-
-    public static bool HasToken(HttpRequest request) => request.Headers.Authorization is [{ } header, ..] && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase);
 
     // The collector of /metrics has a bearer token of its own, which that route checks.
     public Task InvokeAsync(HttpContext context)
     {
-        if (!HasToken(context.Request))
+        if (!Caller.HasToken(context.Request))
         {
             return next(context);
         }
@@ -27,7 +24,7 @@ public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
 
     private async Task AdmitAsync(HttpContext context)
     {
-        var token = await tokens.Use(context.Request.Headers.Authorization[0]![Bearer.Length..].Trim(), context.RequestAborted);
+        var token = await tokens.Use(context.Request.Headers.Authorization[0]![Caller.Bearer.Length..].Trim(), context.RequestAborted);
         var route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
         if (token is null || !TokenDoors.All.TryGetValue(route, out var scope) || !token.Scopes.Contains(scope) || (token.Member is null && route != TokenDoors.ChatPost))
         {

@@ -1,17 +1,12 @@
-using Grains.Admin;
-using Grains.Gatherings;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Admin;
 using Web.Core;
-using Web.Gatherings;
-using Web.Live;
 
 namespace Web.Organisation;
 
-/// <summary>Programs that call the hub: their tokens, and posting without the live socket.</summary>
+/// <summary>The tokens of programs that call the hub.</summary>
 [Tags("Tokens")]
 public sealed class TokenRoutes : IRoutes
 {
@@ -27,21 +22,6 @@ public sealed class TokenRoutes : IRoutes
         security.MapGet("/tokens", static async (ApiTokens tokens, CancellationToken cancellation) => Answers.Ok<ApiToken[]>([.. await tokens.All(cancellation)]));
         security.MapDelete("/tokens/{id}", static async (string id, Operating by, ApiTokens tokens) => Answers.Done(await tokens.Revoke(by, id)));
 
-        api.MapPost("/chats/{id}/messages", ToChat);
-        api.MapPost("/gatherings/{id}/messages", static async Task<Answer<Posted>> (PostText asked, Entrance? entrance, IGrainFactory grains) =>
-            entrance is null ? Rulebook.NotFound : await Post(grains.GetGrain<IGatheringGrain>(entrance.Id), entrance.Actor, asked));
-    }
-
-    private static async Task<Answer<Posted>> ToChat(string id, PostText asked, HttpContext context, ChatQueries chats, IGrainFactory grains)
-    {
-        var by = context.Features.Get<ApiToken>() is { Member: null } bot ? Bots.ActorOf(bot) : await Acting.BindAsync(context);
-        return await chats.Since(id, by.Member, context.RequestAborted) is null ? Rulebook.NotFound : await Post(grains.GetGrain<IChatGrain>(id), by, asked);
-    }
-
-    private static async Task<Answer<Posted>> Post(IRoomGrain room, Actor by, PostText asked)
-    {
-        var answer = (await room.Submit(node: "", [new Post(by, asked.ClientId ?? "", Shape.Short(asked.Text), null, null)]))[0];
-        return answer.Refusal ?? Answers.Ok(new Posted(answer.Seq));
     }
 }
 
@@ -53,10 +33,3 @@ public sealed record TokensView(ApiToken[] Tokens, BotChat[] Chats, DateTimeOffs
 
 /// <summary>A node with a chat. The chat's id is <c>chat-</c> and the node's.</summary>
 public sealed record BotChat(string Node, string Name);
-
-/// <summary>Posts a text. In a gathering the member has to be inside: a program attends for nobody.</summary>
-/// <param name="ClientId">The sender's own id of the message: sent again, it is posted once.</param>
-public sealed record PostText(string? ClientId, string? Text);
-
-/// <summary>Where the message stands in the log.</summary>
-public sealed record Posted(long Seq);

@@ -7,7 +7,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Storage.Queries;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Organisation;
 

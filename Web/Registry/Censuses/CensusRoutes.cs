@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage.Queries;
 using Web.Core;
-using Web.Live;
 using Web.Organisation;
 
 namespace Web.Registry;

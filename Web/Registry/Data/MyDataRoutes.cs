@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Storage;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Registry;
 

@@ -1,11 +1,10 @@
+using Grains.Organisation;
 using Grains.Registry;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
 using Web.Organisation;
-using Web.Supervision;
 
 namespace Web.Registry;
 

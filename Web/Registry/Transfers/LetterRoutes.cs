@@ -1,11 +1,8 @@
-using Grains.Admin;
 using Grains.Registry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Web.Admin;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Registry;
 

@@ -2,7 +2,6 @@ using Grains.Services;
 using Microsoft.AspNetCore.Http;
 using Web.Cases;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Services;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Grains.Study;
+using Web.Core;
 
 namespace Web.Study;
 

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Storage;
 using Web.Core;
-using Web.Organisation;
 
 namespace Web.Study;
 

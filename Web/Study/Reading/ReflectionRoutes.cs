@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Routing;
 using Web.Core;
 using Web.Gatherings;
 using Web.Live;
-using Web.Organisation;
 
 namespace Web.Study;
 

@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
 using Web.Gatherings;
-using Web.Organisation;
 
 namespace Web.Study;
 

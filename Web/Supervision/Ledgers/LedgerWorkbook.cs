@@ -1,5 +1,4 @@
 using System.Globalization;
-using Grains.Gatherings;
 using Grains.Registry;
 using Grains.Supervision;
 using Web.Core;

@@ -3,8 +3,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Organisation;
-using Web.Registry;
 
 namespace Web.Supervision;
 

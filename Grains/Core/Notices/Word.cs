@@ -1,0 +1,44 @@
+using Storage;
+
+namespace Grains.Core;
+
+/// <summary>
+/// Something about one member alone, such as a message of theirs that was hidden: a statement of whatever causes it. It
+/// leads to the page of their notices.
+/// </summary>
+/// <param name="Kind">A kind with a condition, where it asks for something that may be done before the phone rings.</param>
+internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, string Kind = Word.Place)
+{
+    public const string Place = "me";
+
+    private const string Reset = "reset";
+
+    /// <summary>An account was reset. Its owner may have lost every other channel with it, so an SMS goes out too.</summary>
+    public bool IsReset { get; init; }
+
+    private string Event => $"{(IsReset ? Reset : Kind)}/{At.ToUnixTimeMilliseconds()}";
+
+    public static bool IsOfReset(string line) => line.StartsWith($"{Reset}/", StringComparison.Ordinal);
+
+    public Sql Line => $"""
+        insert into inbox (member, event, urgency, place, at, next_at) values ({Member}, {Event}, {Urgency}, {Place}, {At}, {At})
+        on conflict do nothing
+        """;
+
+    /// <summary>An answer waits in a thread. Within a day of one that nobody has read, the next is no other event.</summary>
+    public static Sql Reply(string member, string thread, DateTimeOffset at)
+    {
+        var line = $"{thread}/{at.ToUnixTimeMilliseconds()}";
+        Sql insert = $"""
+            insert into inbox (member, event, urgency, place, at, next_at)
+            select {member}, {line}, {Urgency.Soon}, {thread}, {at}, {at}
+            where not exists (select 1 from inbox where member = {member} and place = {thread} and read_at is null and at > {at.AddDays(-1)})
+            on conflict do nothing
+            """;
+        return insert;
+    }
+
+    /// <summary>The member has read the thread up to here.</summary>
+    public static Sql Seen(string member, string thread, DateTimeOffset at) =>
+        $"update inbox set read_at = {at}, next_at = null where member = {member} and place = {thread} and read_at is null";
+}

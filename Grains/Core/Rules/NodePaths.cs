@@ -1,0 +1,15 @@
+namespace Grains.Core;
+
+/// <summary>Paths of nodes, such as <c>/b-root/b-branch/</c>.</summary>
+public static class NodePaths
+{
+    /// <summary>Path of the parent; null for a root.</summary>
+    public static string? Above(string path)
+    {
+        var cut = path.LastIndexOf('/', path.Length - 2);
+        return cut <= 0 ? null : path[..(cut + 1)];
+    }
+
+    /// <summary>Ids from a node of this path up to the root.</summary>
+    public static string[] Upwards(string path) => [.. path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()];
+}

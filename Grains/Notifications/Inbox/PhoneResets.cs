@@ -1,0 +1,40 @@
+using Grains.Organisation;
+using Microsoft.Extensions.Logging;
+using Storage;
+
+namespace Grains.Notifications;
+
+/// <summary>
+/// A forgotten password is replaced with a code sent to the member's phone. Anybody may ask, so nothing here tells the caller
+/// whether a phone is a member's.
+/// </summary>
+public sealed partial class PhoneResets(HubDatabase database, Addresses addresses, TimeProvider clock, ILogger<PhoneResets> log) : IFeature
+{
+    /// <summary>Sends a code if the phone can reset a password and has not had too many. Never throws: no caller waits for it.</summary>
+    public async Task Ask(string phone)
+    {
+        try
+        {
+            if (await Owner(phone) is { } member)
+            {
+                await addresses.Ask(member, Way.Sms, typed: null);
+            }
+        }
+        catch (Exception fault)
+        {
+            LogUnsent(fault.GetType().Name);
+        }
+    }
+
+    /// <summary>Counts a try. Null unless it is the code that was sent to this phone.</summary>
+    public async Task<RightCode?> Try(string phone, string? code) =>
+        await Owner(phone) is { } member && await addresses.Try(member, Way.Sms, code) is { } right && right.Address == phone ? right : null;
+
+    private Task<string?> Owner(string phone) => database.First<string>($"""
+        select member from contact where channel = {Way.Sms} and address = {phone} and {Addresses.IsProven(clock.Now())}
+            and (select count(*) from member where phone = {phone}) = 1
+        """);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A code to reset a password was not sent: {Fault}")]
+    private partial void LogUnsent(string fault);
+}

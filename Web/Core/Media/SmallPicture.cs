@@ -1,0 +1,87 @@
+using Grains.Study;
+using SkiaSharp;
+
+namespace Web.Core;
+
+/// <summary>The most that a picture may measure after it is redrawn.</summary>
+internal sealed record PictureSize(float Width, float Height, long Bytes);
+
+/// <summary>A JPEG that is small enough for an item or a report. It is always redrawn, which also removes where and by whom a photo was taken.</summary>
+internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
+{
+    /// <summary>100 MB while it is decoded. Larger photos pass, because a JPEG is decoded at a fraction of its size.</summary>
+    private const long MaxDecodedPixels = 25_000_000;
+    private const float ShrinkStep = 0.75f;
+    private static readonly int[] Qualities = [85, 65];
+    private static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
+
+    /// <summary>Null unless the bytes are a complete JPEG, PNG, WebP or GIF of a sane size.</summary>
+    public static SmallPicture? From(byte[] bytes, PictureSize? most = null)
+    {
+        most ??= InItem;
+        if (PictureHeader.Read(bytes) is not { Bomb: false })
+        {
+            return null;
+        }
+
+        using var data = SKData.CreateCopy(bytes);
+        using var codec = SKCodec.Create(data);
+        if (codec is null)
+        {
+            return null;
+        }
+
+        var size = codec.GetScaledDimensions(Math.Min(1, 1.5f * most.Width / Math.Min(codec.Info.Width, codec.Info.Height)));
+        if ((long)size.Width * size.Height > MaxDecodedPixels)
+        {
+            return null;
+        }
+
+        using var srgb = SKColorSpace.CreateSrgb();
+        using var bitmap = new SKBitmap(new SKImageInfo(size.Width, size.Height, SKColorType.Rgba8888, SKAlphaType.Premul, srgb));
+        if (codec.GetPixels(bitmap.Info, bitmap.GetPixels()) != SKCodecResult.Success)
+        {
+            return null;
+        }
+
+        bitmap.SetImmutable();
+        using var image = SKImage.FromBitmap(bitmap);
+        return Shrink(image, codec.EncodedOrigin, most);
+    }
+
+    private static SmallPicture Shrink(SKImage image, SKEncodedOrigin origin, PictureSize most)
+    {
+        // Phones store a photo as the sensor saw it, with a note on how to turn it.
+        var (degrees, mirrored) = origin switch
+        {
+            SKEncodedOrigin.TopRight => (0, true),
+            SKEncodedOrigin.BottomRight => (180, false),
+            SKEncodedOrigin.BottomLeft => (180, true),
+            SKEncodedOrigin.LeftTop => (90, true),
+            SKEncodedOrigin.RightTop => (90, false),
+            SKEncodedOrigin.RightBottom => (270, true),
+            SKEncodedOrigin.LeftBottom => (270, false),
+            _ => (0, false),
+        };
+        var (wide, high) = degrees % 180 == 0 ? (image.Width, image.Height) : (image.Height, image.Width);
+        for (var scale = Math.Min(1, Math.Min(most.Width / wide, most.Height / high)); ; scale *= ShrinkStep)
+        {
+            var (width, height) = (Math.Max(1, (int)MathF.Round(wide * scale)), Math.Max(1, (int)MathF.Round(high * scale)));
+            using var small = new SKBitmap(width, height);
+            using var canvas = new SKCanvas(small);
+            canvas.Clear(SKColors.White);
+            canvas.Translate(width / 2f, height / 2f);
+            canvas.Scale(mirrored ? -scale : scale, scale);
+            canvas.RotateDegrees(degrees);
+            canvas.DrawImage(image, -image.Width / 2f, -image.Height / 2f, new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Linear));
+            foreach (var quality in Qualities)
+            {
+                using var jpeg = small.Encode(SKEncodedImageFormat.Jpeg, quality);
+                if (jpeg.Size <= most.Bytes)
+                {
+                    return new SmallPicture(jpeg.ToArray(), width, height);
+                }
+            }
+        }
+    }
+}

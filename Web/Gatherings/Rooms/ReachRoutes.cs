@@ -1,0 +1,20 @@
+using Grains.Gatherings;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>How far a summons has got.</summary>
+[Tags("Inbox")]
+public sealed class ReachRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) => api.MapGet("/gatherings/{id}/reached", Reached);
+
+    private static async Task<Answer<Reached>> Reached(
+        Entrance? entrance, ReachQueries reach, bool detail = false, CancellationToken cancellation = default) =>
+        entrance is null ? Rulebook.NotFound
+        : RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is { } refusal ? refusal
+        : await reach.Read(entrance.Gathering, entrance.Actor, detail, cancellation);
+}

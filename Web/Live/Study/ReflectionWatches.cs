@@ -1,0 +1,91 @@
+using System.Collections.Concurrent;
+using Grains.Study;
+
+namespace Web.Live;
+
+/// <summary>
+/// Items that are open on this node. One small question for all of them tells whether somebody has written below one; what is
+/// new is read and encoded once, however many look on. It asks the database, so nothing is missed that a message could lose.
+/// </summary>
+public sealed class ReflectionWatches(Reflections reflections) : IFeature
+{
+    /// <summary>Of more at once the latest are told; the others stand on the page when it is read again.</summary>
+    private const int ToldMost = 20;
+
+    private readonly Lock _gate = new();
+    private readonly ConcurrentDictionary<string, Watched> _items = new(StringComparer.Ordinal);
+
+    /// <summary>From here on the page is told what comes; whoever reads the thread afterwards misses nothing.</summary>
+    public async Task<Refusal?> Watch(LiveConnection page, Actor by, string item)
+    {
+        if (await reflections.Officer(by, item) is null)
+        {
+            return Rulebook.NotFound;
+        }
+
+        var head = await reflections.Heads([item]) is [var thread] ? thread.Head : 0;
+        lock (_gate)
+        {
+            _items.GetOrAdd(item, static (_, head) => new Watched(head), head).Pages[page.Id] = page;
+        }
+
+        // Who went away meanwhile was not seen by the disconnect.
+        if (page.Gone)
+        {
+            Unwatch(page);
+        }
+
+        return null;
+    }
+
+    public void Unwatch(LiveConnection page, string item)
+    {
+        if (_items.TryGetValue(item, out var watched))
+        {
+            watched.Pages.TryRemove(page.Id, out _);
+        }
+    }
+
+    public void Unwatch(LiveConnection page)
+    {
+        foreach (var watched in _items.Values)
+        {
+            watched.Pages.TryRemove(page.Id, out _);
+        }
+    }
+
+    public async Task Look()
+    {
+        lock (_gate)
+        {
+            foreach (var left in _items.Where(static it => it.Value.Pages.IsEmpty))
+            {
+                _items.TryRemove(left);
+            }
+        }
+
+        if (_items.IsEmpty)
+        {
+            return;
+        }
+
+        foreach (var (item, head) in await reflections.Heads([.. _items.Keys]))
+        {
+            if (_items.TryGetValue(item, out var watched) && head > watched.Head)
+            {
+                var message = Events.Reflections(item, await reflections.Since(item, watched.Head, ToldMost));
+                watched.Head = head;
+                foreach (var (_, page) in watched.Pages)
+                {
+                    page.Push(message);
+                }
+            }
+        }
+    }
+
+    private sealed class Watched(long head)
+    {
+        public long Head { get; set; } = head;
+        public ConcurrentDictionary<string, LiveConnection> Pages { get; } = new(StringComparer.Ordinal);
+    }
+}

@@ -1,0 +1,103 @@
+using Grains.Notifications;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+using Web.Organisation;
+
+namespace Web.Notifications;
+
+/// <summary>A forgotten password, replaced with a code sent by SMS. The answers and their delays are the same for any phone.</summary>
+[Tags("SignIn")]
+public sealed class ResetRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapGet("/password/reset", (Sms sms) => Answers.Ok(new ResetView(sms.IsOn))).AllowAnonymous();
+        api.MapPost("/password/reset/code", Ask).AllowAnonymous();
+        api.MapPost("/password/reset", Reset).AllowAnonymous();
+    }
+
+    private static Answer Ask(ResetCodeRequest asked, HttpContext context, PhoneResets resets, SignInThrottle throttle)
+    {
+        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        {
+            return Answers.Refused(Rulebook.PhoneShape);
+        }
+
+        if (throttle.Count(Throttle.AddressOf(context)) is { } wait)
+        {
+            return Answers.Refused(Rulebook.SignInTooMany, wait);
+        }
+
+        // Not awaited: only a member's phone takes time.
+        _ = Task.Run(() => resets.Ask(phone));
+        return Answers.Done(null);
+    }
+
+    private static async Task<Answer> Reset(
+        ResetRequest asked, HttpContext context, PhoneResets resets, MemberQueries members, Passwords passwords, PasswordPolicy policy,
+        SignInThrottle throttle, SessionEnds ends, CancellationToken cancellation)
+    {
+        if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)
+        {
+            return Answers.Refused(Rulebook.PhoneShape);
+        }
+
+        var address = Throttle.AddressOf(context);
+        using var place = throttle.Place(address);
+        if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
+        {
+            return Answers.Refused(Rulebook.SignInTooMany, wait);
+        }
+
+        using var turn = await throttle.TurnAsync(known: false, cancellation);
+        if (!turn.IsAcquired)
+        {
+            return Answers.Refused(Rulebook.Busy);
+        }
+
+        // Judged first without the member, so that a password which is weak for anybody costs none of the five tries.
+        var next = asked.Next ?? "";
+        if (policy.Advise(next, member: null) is { } weak)
+        {
+            return Answers.Refused(Rulebook.PasswordWeak, "next", weak);
+        }
+
+        // The slow hash runs meanwhile and hides the write that counts a try for a member's phone.
+        var trying = Task.Run(() => resets.Try(phone, asked.Code), CancellationToken.None);
+        var hash = passwords.Hash(next);
+        if (await trying is not { } code)
+        {
+            return Answers.Refused(Rulebook.AddressCode);
+        }
+
+        if (policy.Advise(next, await members.Profile(code.Member, cancellation)) is { } personal)
+        {
+            return Answers.Refused(Rulebook.PasswordWeak, "next", personal);
+        }
+
+        if (await ends.RecoverAsync(code, hash) is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        KnownDevice.Write(context, hash);
+        return Answers.Done(null);
+    }
+}
+
+/// <param name="BySms">False where this hub sends no SMS: then only an officer can help.</param>
+public sealed record ResetView(bool BySms);
+
+public sealed record ResetCodeRequest(string? Phone)
+{
+    public override string ToString() => nameof(ResetCodeRequest);
+}
+
+/// <param name="Next">The new password.</param>
+public sealed record ResetRequest(string? Phone, string? Code, string? Next)
+{
+    public override string ToString() => nameof(ResetRequest);
+}

@@ -1,0 +1,145 @@
+using System.Runtime.CompilerServices;
+using Grains.Organisation;
+using Microsoft.AspNetCore.Http;
+using Storage;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Writes tree, enterprises and rolls of a subtree into a file, for who keeps them; each export is on record before a row is read.</summary>
+public sealed class ExportRolls(IOrganisationStore organisation, RollQueries people, WithheldNames names, Looks looks, Spool spools) : IFeature
+{
+    /// <summary>People whose choices are read together.</summary>
+    private const int Together = 1_000;
+
+    public async Task<IResult> AnswerAsync(string id, HttpContext context, RollForm form, bool numbers, CancellationToken cancellation)
+    {
+        if (await organisation.Actor(context.User.Member(), cancellation) is not { } actor
+            || await organisation.Node(id, cancellation) is not { } node
+            || !(Rights.Belongs(actor, node.Path) || Rights.IsOfficerOf(actor, node.Path)))
+        {
+            return Answers.Refused(Rulebook.NotFound);
+        }
+
+        if ((DataRights.AskRolls(actor, node.Path) ?? (numbers ? DataRights.AskNumbers(actor, node.Path) : null)) is { } refusal)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        if (await looks.NoteAsync(
+            actor.Member, form switch { RollForm.NodesCsv => TreeActions.Export, RollForm.EnterprisesCsv => EnterpriseActions.Export, _ => PeopleActions.Export }, id,
+            $"{form}{(numbers ? " numbers" : "")}") is { } unrecorded)
+        {
+            return Answers.Refused(unrecorded);
+        }
+
+        // Spooled: a fault in the middle is then a refusal and never half a table.
+        var spool = spools.Create();
+        try
+        {
+            await WriteAsync(spool, actor, node.Path, form, numbers, cancellation);
+            spool.Position = 0;
+            context.Response.Headers.CacheControl = "private, no-store";
+            var file = form == RollForm.Workbook ? ExportFile.Xlsx("people") : ExportFile.Csv(form switch
+            {
+                RollForm.NodesCsv => "organisations",
+                RollForm.EnterprisesCsv => "enterprises",
+                _ => "people",
+            });
+            var holds = form switch { RollForm.NodesCsv => "组织名单", RollForm.EnterprisesCsv => "企业名单", _ => "党员名册" };
+            return new Download(Results.Stream(spool, file.ContentType), $"{file.Name}-{id}.{file.Ending}", node.Name, holds);
+        }
+        catch
+        {
+            await spool.DisposeAsync();
+            throw;
+        }
+    }
+
+    private async Task WriteAsync(Stream stream, Actor actor, string path, RollForm form, bool numbers, CancellationToken cancellation)
+    {
+        var nodes = await people.NodesAsync(path, cancellation);
+        (string Sheet, string[] Header, IAsyncEnumerable<object[]> Rows)[] tables =
+        [
+            (RollTable.NodeSheet, RollTable.NodeHeader, nodes.Values.Where(node => node.Path.StartsWith(path, StringComparison.Ordinal))
+                .OrderBy(static node => node.Path, StringComparer.Ordinal).Select(node => RollTable.Cells(node, nodes)).ToAsyncEnumerable()),
+            (RollTable.EnterpriseSheet, RollTable.EnterpriseHeader,
+                people.EnterprisesAsync(path, cancellation).Select(one => RollTable.Cells(one.Enterprise, one.Declared, nodes))),
+            (RollTable.PeopleSheet, RollTable.PeopleHeader(numbers),
+                PeopleAsync(actor, path, cancellation).Select(one => RollTable.Cells(one.Person, one.Offices, nodes, numbers, guarded: form != RollForm.Workbook))),
+        ];
+        if (form == RollForm.Workbook)
+        {
+            using var book = new WorkbookWriter(stream, tables[0].Sheet);
+            foreach (var (sheet, header, rows) in tables)
+            {
+                if (sheet != tables[0].Sheet)
+                {
+                    book.Sheet(sheet);
+                }
+
+                book.Row(header);
+                await foreach (var row in rows)
+                {
+                    book.Row(row);
+                }
+            }
+
+            return;
+        }
+
+        var table = tables[form switch { RollForm.NodesCsv => 0, RollForm.EnterprisesCsv => 1, _ => 2 }];
+        await using var csv = new CsvWriter(stream);
+        await csv.RowAsync(table.Header, cancellation);
+        await foreach (var row in table.Rows)
+        {
+            await csv.RowAsync(row, cancellation);
+        }
+    }
+
+    // Whom the officer may not see by name stands there by category and relation alone, so that the lines still add up.
+    private async IAsyncEnumerable<(ExportPerson Person, IReadOnlyList<ExportOffice> Offices)> PeopleAsync(
+        Actor actor, string path, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        await foreach (var some in people.PeopleAsync(path, cancellation).Chunk(Together).WithCancellation(cancellation))
+        {
+            var withheld = await names.AmongAsync(actor, [.. some.Select(static one => new Subject(one.Person.Id, one.Person.Path))], cancellation);
+            foreach (var one in some)
+            {
+                yield return withheld.Contains(one.Person.Id)
+                    ? (one.Person with { Name = RollTable.Withheld, Number = "", Phone = null, JoinedOn = null, StaffNumber = null, Department = null }, [])
+                    : one;
+            }
+        }
+    }
+
+    /// <summary>The workbook to fill in: three sheets with their headings and one example line.</summary>
+    public static MemoryStream Template()
+    {
+        var stream = new MemoryStream();
+        using (var book = new WorkbookWriter(stream, RollTable.NodeSheet))
+        {
+            book.Row(RollTable.NodeHeader);
+            book.Row(RollTable.NodeExample);
+            book.Sheet(RollTable.EnterpriseSheet);
+            book.Row(RollTable.EnterpriseHeader);
+            book.Row(RollTable.EnterpriseExample);
+            book.Sheet(RollTable.PeopleSheet);
+            book.Row(RollTable.PeopleHeader(numbers: true));
+            book.Row([.. RollTable.PersonExample, "", "", "研发部"]);
+        }
+
+        stream.Position = 0;
+        return stream;
+    }
+}
+
+/// <summary>What a file of tree and rolls is.</summary>
+public enum RollForm
+{
+    /// <summary>All three, a sheet each.</summary>
+    Workbook,
+    NodesCsv,
+    PeopleCsv,
+    EnterprisesCsv,
+}

@@ -1,0 +1,87 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Storage;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Rosters into the hub: a check, then the import of the very file that was checked.</summary>
+[Tags("Data")]
+public sealed class ImportRoutes : IRoutes
+{
+    /// <summary>Over the web; larger ones go in by <c>./hub import</c>.</summary>
+    public const long FileMost = 64L << 20;
+
+    internal const string Lines = "application/x-ndjson";
+
+    private const int DefaultRegion = 110108;
+    private const int IdMost = 64;
+
+    public void Map(IEndpointRouteBuilder api)
+    {
+        api.MapPost("/imports/check", (HttpContext context, Acting by, int? region = null) => CheckAsync(context, new Importer(by), region))
+            .TakesTable().Produces<ImportLine>(contentType: Lines);
+        api.MapPost("/imports", (HttpContext context, Acting by, string? requestId = null, string? hash = null, string? tree = null, int? region = null) =>
+            ImportAsync(context, new Importer(by), requestId, hash, tree, region)).TakesTable().Produces<ImportLine>(contentType: Lines);
+        api.MapGet("/imports/{id}", Fate);
+    }
+
+    internal static Task<IResult> CheckAsync(HttpContext context, Importer by, int? region = null) =>
+        TakeAsync(context, by, region, (desk, order, lines) => desk.CheckAsync(order, lines, context.RequestAborted));
+
+    internal static Task<IResult> ImportAsync(HttpContext context, Importer by, string? requestId, string? hash, string? tree, int? region = null) =>
+        requestId is not { Length: > 0 and <= IdMost } || hash is not { Length: 64 } || tree is not { Length: 64 }
+            ? TakeAsync(context, by, region, null)
+            : TakeAsync(context, by, region, (desk, order, lines) => desk.ImportAsync(order, requestId, hash, tree, lines, context.RequestAborted));
+
+    private static async Task<Answer<ImportFateView>> Fate(string id, HttpContext context, ImportDesk desk, CancellationToken cancellation)
+    {
+        var counts = await desk.FateAsync(context.User.Member(), id, cancellation);
+        return Answers.Ok(new ImportFateView(counts is not null, counts));
+    }
+
+    private static async Task<IResult> TakeAsync(HttpContext context, Importer by, int? region, Func<ImportDesk, ImportOrder, ImportLines, Task>? work)
+    {
+        // Asked before a byte of the body is read.
+        var refusal = by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? Rulebook.DataRolls
+            : region is < 100_000 or > 999_999 ? Rulebook.ImportRegion
+            : work is null ? Rulebook.Invalid
+            : null;
+        if (refusal is not null)
+        {
+            return Answers.Refused(refusal);
+        }
+
+        await using var spool = context.RequestServices.GetRequiredService<Spool>().Create();
+        var (unreadable, choices) = await TableUpload.Receive(context, spool, FileMost, Rulebook.TooLarge);
+        if (unreadable is not null)
+        {
+            return Answers.Refused(unreadable);
+        }
+
+        await using var lines = new ImportLines(context.Response);
+        try
+        {
+            var order = new ImportOrder(by.Officer, spool, region ?? DefaultRegion, choices with { Under = by.Under ?? choices.Under });
+            await work!(context.RequestServices.GetRequiredService<ImportDesk>(), order, lines);
+        }
+        catch (Exception fault) when (fault is System.Data.Common.DbException or TimeoutException)
+        {
+            // The transaction may have been committed when the connection broke: the client asks.
+            await lines.RefuseAsync(Rulebook.Uncertain);
+        }
+        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+        {
+            // Whoever hung up has imported nothing.
+        }
+
+        return Results.Empty;
+    }
+}
+
+/// <summary>Who imports a roster.</summary>
+/// <param name="Officer">Null while the hub is set up; the route has checked the secret of its link then.</param>
+/// <param name="Under">The organisation to import into, whatever the request chooses.</param>
+internal sealed record Importer(Actor? Officer, string? Under = null);

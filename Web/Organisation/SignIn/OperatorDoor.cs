@@ -1,0 +1,18 @@
+using Grains.Organisation;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Http;
+using Web.Core;
+
+namespace Web.Organisation;
+
+/// <summary>Who may see how the hub itself runs: operators with the system duty, and officers of the root committee.</summary>
+public sealed class OperatorDoor(IOrganisationStore organisation) : IFeature
+{
+    /// <summary>Null: may look. Else the rule that refuses.</summary>
+    public async Task<Refusal?> AskAsync(HttpContext context, CancellationToken cancellation) =>
+        (await context.AuthenticateAsync(Caller.OperatorScheme)).Principal?.IsInRole(nameof(Duty.System)) == true ? null
+        : context.User.Identity?.IsAuthenticated != true ? Rulebook.NotSignedIn
+        : context.User.MustChange() ? Rulebook.PasswordMustChange
+        : await organisation.Actor(context.User.Member(), cancellation) is { } actor ? Rights.AskOperator(actor)
+        : Rulebook.OperatorOnly;
+}

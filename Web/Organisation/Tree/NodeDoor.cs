@@ -1,0 +1,22 @@
+using Grains.Organisation;
+
+namespace Web.Organisation;
+
+/// <summary>A node as one member may see it.</summary>
+public sealed record NodePlace(NodeRow Node, Actor Actor, bool Officer);
+
+/// <summary>
+/// Lets the members of a node (those of the nodes below it among them) and its officers and those above see it. For
+/// everyone else it is not there.
+/// </summary>
+public sealed class NodeDoor(IOrganisationStore organisation) : IFeature
+{
+    public async Task<NodePlace?> OpenAsync(string node, string member, CancellationToken cancellation) =>
+        await organisation.Actor(member, cancellation) is { } actor ? await OpenAsync(node, actor, cancellation) : null;
+
+    public async Task<NodePlace?> OpenAsync(string node, Actor actor, CancellationToken cancellation) =>
+        await organisation.Node(node, cancellation) is { } row && Opens(actor, row.Path) ? new NodePlace(row, actor, Rights.AskOfficer(actor, row.Path) is null) : null;
+
+    /// <summary>Whether the node at the path is there for somebody.</summary>
+    public static bool Opens(Actor actor, string path) => Rights.Belongs(actor, path) || Rights.IsOfficerOf(actor, path);
+}

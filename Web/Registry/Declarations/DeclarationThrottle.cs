@@ -1,7 +1,0 @@
-using Web.Core;
-using Web.Hosting;
-
-namespace Web.Registry;
-
-/// <summary>Bounds what an address without a session may declare, apply for or ask about, so that nobody fills the desks or guesses receipts.</summary>
-public sealed class DeclarationThrottle(WebSettings settings) : AddressThrottle(() => settings.DeclarationsPerAddress), IFeature;
