@@ -50,6 +50,10 @@ public sealed class Sql
         _values.AddRange(part._values);
     }
 
+    /// <summary>A condition that holds if any of these does.</summary>
+    internal static Sql AnyOf(IEnumerable<Sql> conditions) =>
+        $"({conditions.Aggregate((Sql)$"1 = 0", static (all, condition) => $"{all} or ({condition})")})";
+
     /// <summary>Quoted names of tables or columns, with commas between. For names that the schema itself gave, never for input.</summary>
     internal static Sql Names(params IEnumerable<string> names) => new(0, 0)
     {

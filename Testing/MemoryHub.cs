@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
 using Grains.Core;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage.Journal;
 
 namespace Testing;
@@ -181,7 +179,7 @@ public sealed partial class MemoryHub : IGatheringStore, ILedgerStore, IJournal
             case Reminder reminder:
                 stored.Reminders.Add(reminder);
                 break;
-            case Call or PlanFact or Word or PersonalCall or GatheringTouched or NotJoined or ServedDuties or FlagRaised or FlagsDecided:
+            case Call or PlanFact or PersonalCall or GatheringTouched or NotJoined or ServedDuties or FlagRaised or FlagsDecided:
                 break;
             default:
                 throw new NotSupportedException(fact.GetType().Name);

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Grains.Core;
+using Grains.Gatherings;
 using Storage;
 
 namespace Silo.Commands;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Grains.Admin;
 using Grains.Core;
+using Grains.Gatherings;
 using Storage;
 
 namespace Silo.Commands;

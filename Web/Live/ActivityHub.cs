@@ -5,6 +5,7 @@ using Grains.Organisation;
 using Grains.Study;
 using Microsoft.AspNetCore.SignalR;
 using Web.Core;
+using Web.Gatherings;
 
 namespace Web.Live;
 

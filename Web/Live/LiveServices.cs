@@ -43,6 +43,7 @@ public static class LiveServices
         services.AddSingleton(static p => ActivatorUtilities.CreateInstance<RelayServices>(p, p.GetRequiredService<LiveOptions>().Node));
         services.AddSingleton<RelayDirectory>();
         services.AddSingleton<ActorReader>();
+        services.AddSingleton<IRecentActors>(static provider => provider.GetRequiredService<ActorReader>());
         services.AddSingleton<LiveBoard>();
         services.AddSingleton<HubConnections>();
         services.AddSingleton<HubLifetimeManager<ActivityHub>>(static p => p.GetRequiredService<HubConnections>());

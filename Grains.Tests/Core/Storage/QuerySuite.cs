@@ -1,6 +1,7 @@
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
+using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
 using Storage.Journal;
@@ -68,7 +69,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         Assert.Empty(await new AccountService(database).Running(["none", "neither"], Noon));
         Assert.NotEmpty(await new NodeQueries(database).Officers(_branch.Id, Noon.AddYears(10)));
         var summary = await gatherings.One(_gathering);
-        Assert.Contains((await new AttendanceQueries(database).Roster(summary!, 0, 50, null)).Lines, line => line.Line.Name == "甲" && line.Seconds > 0);
+        Assert.Contains((await new AttendanceQueries(database, new OpenDisputes(database)).Roster(summary!, 0, 50, null)).Lines, line => line.Line.Name == "甲" && line.Seconds > 0);
         Assert.Empty((await new LogQueries(database).Edits(_gathering, 1)).Edits);
 
         int Rank(string id) => id == _committee.Id ? 0 : id == _branch.Id ? 1 : 2;
@@ -78,7 +79,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task A_roster_that_is_over_is_read_page_by_page()
     {
         var summary = (await new GatheringQueries(fixture.Database).One(_gathering))!;
-        var rosters = new AttendanceQueries(fixture.Database);
+        var rosters = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
         var whole = (await rosters.Roster(summary, 0, 50, null)).Lines.Select(static line => line.Line.Member).ToArray();
         Assert.InRange(whole.Length, 3, 49);
         var read = new List<string>();
@@ -95,7 +96,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     public async Task Attendance_tells_who_came_how_long_and_why_not()
     {
         var summary = (await new GatheringQueries(fixture.Database).One(_gathering))!;
-        var attendance = new AttendanceQueries(fixture.Database);
+        var attendance = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
         var (rows, _) = await attendance.Roster(summary, 0, 50, null);
 
         Assert.Equal(6, rows.Length);
@@ -155,7 +156,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task The_timeline_has_every_minute()
     {
-        var timeline = (await new AttendanceQueries(fixture.Database).Timeline(_gathering))!;
+        var timeline = (await new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database)).Timeline(_gathering))!;
         var minutes = timeline.Minutes;
 
         Assert.Equal((Noon, Noon.AddMinutes(30)), (timeline.From, timeline.To));
@@ -175,7 +176,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
     [Fact]
     public async Task My_figures_agree_with_the_attendance_list()
     {
-        var attendance = new AttendanceQueries(fixture.Database);
+        var attendance = new AttendanceQueries(fixture.Database, new OpenDisputes(fixture.Database));
 
         Assert.Equal(new OwnAttendance(_gathering, "学习讨论", Noon, 29 * 60, 0.967, Presence.Present, Disputed: false), Assert.Single(await attendance.Own(_people["甲"].Id)));
         Assert.Equal(Presence.Excused, Assert.Single(await attendance.Own(_people["丁"].Id)).Presence);
@@ -213,7 +214,7 @@ public abstract class QuerySuite(DatabaseFixture fixture) : IAsyncLifetime
         var profile = (await query.Profile(person.Id))!;
         Assert.Equal((person.Number, "甲", "zh-CN", person.Joined), (profile.Number, profile.Name, profile.Locale, profile.JoinedOn));
         Assert.Equal(["街道党工委", "软件园支部"], profile.Line.Select(static step => step.Name));
-        Assert.Equal([Role.Organisation, Role.Secretary], (await new OfficeService(null!, fixture.Database, null!).OfMember(person.Id, DateTimeOffset.UtcNow, default)).Select(office => office.Role));
+        Assert.Equal([Role.Organisation, Role.Secretary], (await new OfficeService(null!, fixture.Database, null!, null!).OfMember(person.Id, DateTimeOffset.UtcNow, default)).Select(office => office.Role));
         Assert.Null(await query.Profile("m-none"));
     }
 

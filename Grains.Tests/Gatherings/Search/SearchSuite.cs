@@ -178,7 +178,7 @@ public abstract class SearchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var gathering = await GatherAsync(_scene.Branch, "停电以后怎么办", _scene.Editor(_scene.Branch));
         await using (var database = await HubDatabase.OpenAsync(hub.Storage))
         {
-            var another = new SearchIndex(database, new LogQueries(database), hub.Clock);
+            var another = new SearchIndex(database, new LogQueries(database), hub.Services.GetRequiredService<ISearchSource>(), hub.Clock);
             while (await another.Follow())
             {
             }

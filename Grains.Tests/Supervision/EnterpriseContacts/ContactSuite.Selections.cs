@@ -152,7 +152,7 @@ public abstract partial class ContactSuite
         Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
         hub.Clock.Advance(TimeSpan.FromDays(11));
         Assert.Null(await Selections.End(Committee, _selection, new EndSelection(Request, "感谢参加", id, SelectionResult.Candidacy)));
-        Assert.Equal(["丁"], await hub.Database.Query<string>(SelectionQueries.Standing(_branch.Id)));
+        Assert.Equal(["丁"], await Get<SelectionQueries>().Standing(_branch.Id));
         Assert.Equal([ContactNews.SelectionAnswered], await NewsAsync(member));
     }
 

@@ -25,7 +25,7 @@ public sealed record RetentionView(KeptLine[] Kinds, RetentionRun? Last, DateTim
 /// So several processes may run it at once.
 /// </summary>
 public sealed class RetentionJob(
-    HubDatabase database, IEnumerable<IExpiring> features, RetentionPolicies policies, CleanUp cleanUp, AuditRetention audit, HubCalendar calendar, TimeProvider clock) : IFeature
+    HubDatabase database, IEnumerable<IExpiring> features, RetentionPolicies policies, IRetentionHolds holds, CleanUp cleanUp, AuditRetention audit, HubCalendar calendar, TimeProvider clock) : IFeature
 {
     private static readonly TimeOnly Hour = new(3, 0);
     /// <summary>A gathering is at its peak from this long before it opens until it has been quiet for as long.</summary>
@@ -63,7 +63,7 @@ public sealed class RetentionJob(
         }
 
         var last = await database.First<RetentionRun>($"select ended_at, deleted from retention_run order by day desc limit 1", cancellation);
-        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation), await new RetentionHolds(database).Read(now));
+        return new RetentionView([.. lines], last, next, await audit.PoliciesAsync(cancellation), await holds.Read(now));
     }
 
     /// <summary>Deletes all of one kind that has expired at that moment, whatever else goes on.</summary>

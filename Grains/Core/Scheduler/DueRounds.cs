@@ -20,7 +20,7 @@ internal sealed partial class DueRounds(IEnumerable<IDueSource> sources, ILogger
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Source} could not do what is due; it tries again")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Scheduled work of {Source} failed and will be retried")]
     private static partial void LogFailed(ILogger log, string source, Exception fault);
 
     private sealed class Runner(IDueSource source, ILogger log)

@@ -1,7 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 using Storage.Queries;
 
@@ -38,7 +37,7 @@ public sealed record ElectionDeskView(
 
 public sealed class ElectionQueries(
     HubDatabase database, ElectionStore store, Constituencies constituencies, IOrganisationStore organisation, OfficeService offices, PrivacyService privacy,
-    VoteQueries votes, PhonePermissions phones, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk
+    VoteQueries votes, PhonePermissions phones, HubCalendar calendar, TimeProvider clock, ISelectedCandidates selected) : IFeature, IDesk
 {
     private const int MaxNames = 100;
 
@@ -75,7 +74,7 @@ public sealed class ElectionQueries(
             PhonesAllowed: await phones.Allows(election.Node, calendar.DateOf(clock.Now())),
             Own: await Suggested($"s.election = {id} and s.member = {by.Member}"),
             Suggested: unit.IsOnCommittee ? StrokeOrder.Sort(await Suggested($"s.election = {id}"), static it => it.Name) : [],
-            Selected: unit.Organises || approves ? await database.Query<string>(SelectionQueries.Standing(election.Node)) : [],
+            Selected: unit.Organises || approves ? await selected.Standing(election.Node) : [],
             Next(election), await votes.About(id),
             Incoming: election.Stage == ElectionStage.Elected ? await Incoming(election, unit) : election.Posts(),
             Outgoing: [.. outgoing.Select(post => new OutgoingPost(post, ElectionRules.MayStay(election, post)))]);

@@ -1,12 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Grains.Gatherings;
 using Grains.Organisation;
 using Storage;
 
 namespace Grains.Elections;
 
 /// <summary>An election is one versioned row, changed both by commands and by the results of its meeting's votes.</summary>
-public sealed class ElectionStore(HubDatabase database, Constituencies constituencies, OfficeService offices) : IFeature
+public sealed class ElectionStore(HubDatabase database, Constituencies constituencies, OfficeService offices) : IFeature, IRunningElections
 {
     private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
@@ -39,6 +40,9 @@ public sealed class ElectionStore(HubDatabase database, Constituencies constitue
         return KeeperLine.Nearest(line, above: true, await offices.Keepers(line, now, default), except: "")
             .Aggregate(new Changes(), (changes, officer) => changes.Tell(officer, ElectionNotices.Changed, election.Id));
     }
+
+
+    public async Task<bool> IsElecting(string node) => await Running(node) is { Stage: not ElectionStage.Elected };
 
     private static string Write(Election election) => JsonSerializer.Serialize(election, Json);
 }

@@ -22,7 +22,7 @@ public sealed record ChatFile(string Media, string Name, long Bytes, string Cont
 public sealed record ChatMatter(string Chat, string NodeName, long Seq, string Name, string Text, PictureRef? Picture, ClipRef? Clip, FileRef? File, string[] Reasons, string? Appeal, DateTimeOffset At);
 
 /// <summary>Reads chats: for their members, and of one message for who decides about it. For everybody else they are not there.</summary>
-public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IDesk
+public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFeature, IDesk, IMemberChats
 {
     private static readonly Sql Kinds = $"('Branch', 'JointBranch', 'Group', 'Virtual', 'LifeGroup')";
     private static readonly string[] Leading = Array.ConvertAll(Rights.ModeratorRoles, static role => role.ToString());
@@ -244,6 +244,10 @@ public sealed class ChatQueries(HubDatabase database, LogQueries messages) : IFe
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation) =>
         (await Above(officer, cancellation: cancellation)).Select(static it => new Matter(MatterKind.Chat, it.Chat, it.NodeName, it.At, null));
+
+
+    async Task<IEnumerable<BotChat>> IMemberChats.Of(string member, CancellationToken cancellation) =>
+        (await OfMember(member, cancellation)).Select(static chat => new BotChat(chat.Node, chat.Name));
 
     private static Sql IsByLeader(string node) =>
         $"exists (select 1 from office o where o.node = {node} and o.member = m.author and o.role in {Leading} and o.ended_at is null)";

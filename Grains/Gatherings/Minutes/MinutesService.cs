@@ -1,4 +1,3 @@
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -18,7 +17,7 @@ public sealed record MinutesItem(int Number, string Title, string Gist, NotedDec
 
 /// <summary>Puts the minutes together from the meeting's records, and signs them.</summary>
 public sealed class MinutesService(
-    HubDatabase database, MinutesRoll roll, LogQueries log, VoteQueries votes, DutyProofs proofs, IGrainFactory grains, HubCalendar calendar) : IFeature
+    HubDatabase database, MinutesRoll roll, LogQueries log, VoteQueries votes, IMeetingDuties proofs, IGrainFactory grains, HubCalendar calendar) : IFeature
 {
     private const int MaxQuotes = 5;
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Registry;
 using Storage;
 using Storage.Queries;
 
@@ -24,7 +23,7 @@ public sealed record Speakers(int None, int One, int More);
 public sealed record CategoryAttendance(Category Category, Relation Relation, int Expected, int Present);
 
 /// <summary>Who attended, and for how long.</summary>
-public sealed class AttendanceQueries(HubDatabase database) : IFeature
+public sealed class AttendanceQueries(HubDatabase database, IAttendanceDisputes disputes) : IFeature
 {
     private const long Minute = 60_000;
     /// <summary>A gathering lasts four hours at most; a day is a bound nobody meets.</summary>
@@ -58,7 +57,6 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             select member, inside, at from attendance_mark where gathering = {id} and member in {lines.Select(static line => line.Member).ToArray()} order by id
             """, cancellation)).ToLookup(static mark => mark.Member);
         var isFolded = await database.First<bool>($"select case when {IsFolded(id)} then 1 else 0 end", cancellation);
-        var disputes = new OpenDisputes(database);
         var (disputed, corrected) = (await disputes.OfMeeting(id), await disputes.FirstMarks(id));
         var (opened, ended) = (gathering.Terms.OpenedAt ?? gathering.Charter.OpensAt, gathering.Terms.ClosedAt ?? gathering.Terms.ClosesAt);
         return (
@@ -97,7 +95,7 @@ public sealed class AttendanceQueries(HubDatabase database) : IFeature
             select gathering, member, inside, at from attendance_mark
             where member = {member} and gathering in {gatherings.Select(static row => row.Id).ToArray()} order by id
             """, cancellation)).ToLookup(static mark => mark.Gathering, static mark => new AttendanceMark(mark.Member, mark.Inside, mark.At));
-        var disputed = await new OpenDisputes(database).MeetingsOf(member);
+        var disputed = await disputes.MeetingsOf(member);
         return
         [
             .. gatherings.Select(row =>

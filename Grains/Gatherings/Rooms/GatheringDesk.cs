@@ -1,12 +1,11 @@
 using Dapper;
-using Grains.Supervision;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Gatherings;
 
 /// <summary>What gatherings leave to officers: minutes to sign, flags and appeals to decide.</summary>
-public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, DutyPolicies policies, HubCalendar calendar) : IFeature, IDesk
+public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, IMeetingDuties duties, HubCalendar calendar) : IFeature, IDesk
 {
     public async Task<IEnumerable<Matter>> Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -24,7 +23,7 @@ public sealed class GatheringDesk(HubDatabase database, LateAppeals appeals, Dut
             where g.summoner = {officer.Member} or g.node in ({DeskScope.Near(DeskScope.NodesOf(officer, Rights.AskOfficer))})
             order by w.at, g.id limit {Paging.Most}
             """, cancellation);
-        var signDays = minutes.Count == 0 ? 0 : (await policies.Versions(cancellation)).On(calendar.DateOf(now)).SignDays;
+        var signDays = minutes.Count == 0 ? 0 : await duties.SignDays(calendar.DateOf(now), cancellation);
         return minutes.Where(it => RosterScope.IsOfficer(it.Type, it.Path, it.Summoner, officer))
             .Select(it => new Matter(MatterKind.Minutes, it.Id, it.Topic, it.At, calendar.LastMoment(it.At, signDays))
                 { Theirs = it.Summoner != officer.Member && !Rights.Chairs(officer, it.Path) })

@@ -1,5 +1,4 @@
 using Grains.Organisation;
-using Grains.Services;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -7,6 +6,10 @@ namespace Grains.Gatherings;
 /// <summary>Who a meeting is for, as SQL. The preview, the invitations and the frozen roster all use it, so they agree.</summary>
 internal static class Rosters
 {
+
+    private static readonly IRosterSource[] Sources =
+        [.. Features.Implementing<IRosterSource>(typeof(Rosters).Assembly).Select(Activator.CreateInstance).Cast<IRosterSource>()];
+
     public static Sql PartyMember => $"m.category in ('Full', 'Probationary', 'Disciplined')";
 
     public static Sql CommitteePost => $"o.role in ('Secretary', 'Deputy', 'Organisation', 'Publicity', 'Discipline', 'CommitteeMember')";
@@ -80,7 +83,7 @@ internal static class Rosters
                 select 1 from membership s join gathering_unit u on u.gathering = g.id and u.node = s.node
                 where s.member = m.id and s.kind = 'Seat' and s.until is null) then 0
             when g.type = 'JointActivity' and {PartyMember} and exists (select 1 from gathering_unit u where u.gathering = g.id and u.node = m.node) then 0
-            when g.activity is not null and m.id in ({ActivityRooms.Placed($"g.activity", $"g.opens_at")}) then 0
+            when {Sql.AnyOf(Sources.Select(static source => source.Invites))} then 0
         end
         """;
 
@@ -108,7 +111,7 @@ internal static class Rosters
 
     private static Sql Ties(GatheringCharter charter) => charter.Type switch
     {
-        _ when charter.Activity is not null => ActivityRooms.Ties(charter),
+        _ when Sources.Select(source => source.Lines(charter)).OfType<Sql>().FirstOrDefault() is { } lines => lines,
         var type when type.IsCommittee() => Committee(charter),
         var type when type.SpansUnits() => DelegatesAndSeats(charter, Held($"{charter.OpensAt}")),
         _ => Members(charter),

@@ -3,7 +3,6 @@ using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Dapper;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -22,7 +21,7 @@ internal sealed record SearchCandidate(long Id, string Place, long Seq)
 /// committed here it hears of at once; how far it has got stands beside it, so what it has not heard of, after a crash or
 /// from before there was an index, it finds by comparing the heads.
 /// </summary>
-public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvider time) : IFeature
+public sealed class SearchIndex(HubDatabase database, LogQueries log, ISearchSource articles, TimeProvider time) : IFeature
 {
     internal const int PlaceBits = 16;
     /// <summary>What every gathering and every study item has in common, to be looked for by who may read a great many.</summary>
@@ -112,18 +111,14 @@ public sealed class SearchIndex(HubDatabase database, LogQueries log, TimeProvid
     private async Task<bool> FollowItems(CancellationToken cancellation)
     {
         var from = await database.First<long>($"select seq from search_place where id = {Items}", cancellation);
-        var items = await database.Query<(string Id, long Changed, DateTimeOffset At, string Title, string Body)>($"""
-            select i.id, i.changed, (select min(p.at) from study_place p where p.item = i.id) as at, t.title, t.body
-            from study_item i join study_text t on t.item = i.id and t.version = i.version
-            where i.changed > {from} order by i.changed limit {ItemsPart}
-            """, cancellation);
-        if (items.Count > 0)
+        var items = await articles.Changed(from, ItemsPart, cancellation);
+        if (items.Length > 0)
         {
             await Write(
-                items.Select(static item => new Text(item.Id, 0, item.At, $"{item.Title}\n{Prose.Plain(item.Body)}", [Items])), [(Items, from, items[^1].Changed)], cancellation);
+                items.Select(static item => new Text(item.Id, 0, item.At, item.Text, [Items])), [(Items, from, items[^1].Position)], cancellation);
         }
 
-        return items.Count == ItemsPart;
+        return items.Length == ItemsPart;
     }
 
     private async Task<bool> FollowRooms(CancellationToken cancellation)

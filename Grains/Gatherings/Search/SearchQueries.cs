@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Study;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -23,7 +22,7 @@ public sealed record SearchPage(SearchHit[] Items, string? Next);
 /// Finds what a member may read at this moment. The index only says where to look: whether the member comes to the place, and
 /// what stands there now, is read from the places themselves, by their rules.
 /// </summary>
-public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQueries chats, Readership readers, TimeProvider clock) : IFeature
+public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQueries chats, ISearchSource source, TimeProvider clock) : IFeature
 {
     private const int PageMost = 20;
     private const int Part = 40;
@@ -110,11 +109,8 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
     private async Task<Func<SearchCandidate, There?>> Read(Actor by, Dictionary<string, OwnChat> own, IReadOnlyList<SearchCandidate> found, CancellationToken cancellation)
     {
         var (now, ids, rooms) = (clock.GetUtcNow(), found.Select(static it => it.Id).ToArray(), found.Select(static it => it.Place).Distinct().ToArray());
-        var items = await readers.Readable(by, [.. rooms.Where(Threads.IsStudyItem)], cancellation);
-        var articles = (await database.Query<(string Item, string Body)>($"""
-            select t.item, t.body from study_text t join study_item i on i.id = t.item and i.version = t.version
-            where i.id in {found.Where(static it => it.Seq == 0).Select(static it => it.Place).ToArray()}
-            """, cancellation)).ToDictionary(static it => it.Item, static it => it.Body);
+        var items = await source.Readable(by, rooms, cancellation);
+        var articles = await source.Texts([.. found.Where(hit => hit.Seq == 0 && items.ContainsKey(hit.Place)).Select(static hit => hit.Place)], cancellation);
         var gatherings = (await database.Query<(string Id, string Topic, GatheringType Type, string Path, string Summoner, bool Mine)>($"""
             select g.id, g.topic, g.type, g.node_path as path, g.summoner, case when r.member is null then 0 else 1 end as mine
             from gathering g left join roster_line r on r.gathering = g.id and r.member = {by.Member} where g.id in {rooms} and {MeetingLogs.IsReadableBy(by.Member)}
@@ -139,8 +135,8 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
         }
 
         // Where the day of an item was changed before it appeared, only the last one stands.
-        There? Article(SearchCandidate at) => items.GetValueOrDefault(at.Place) is { } stands && at.At <= now && stands.Min(static it => it.At) == at.At
-            ? new There(SearchKind.Article, stands[0].Title, Prose.Plain(articles[at.Place]), stands[0].NodeName, IsNamed: true) : null;
+        There? Article(SearchCandidate at) => items.GetValueOrDefault(at.Place) is { } article && at.At <= now && article.At == at.At
+            ? new There(SearchKind.Article, article.Title, articles[at.Place], article.Publisher, IsNamed: true) : null;
 
         There? Said(Row row, Entry entry)
         {
@@ -149,7 +145,7 @@ public sealed class SearchQueries(HubDatabase database, SearchIndex index, ChatQ
                     ? entry.Kind == EntryKind.Opened ? new There(SearchKind.Gathering, topic, "", by, IsNamed: true)
                         // Questions have a place of their own in the room.
                         : new There(SearchKind.Gathering, topic, text, by, entry.Kind == EntryKind.Question ? null : row.Seq)
-                : items.TryGetValue(row.Place, out var item) ? new There(SearchKind.Reflection, item[0].Title, text, by, row.Seq, row.Root)
+                : items.TryGetValue(row.Place, out var item) ? new There(SearchKind.Reflection, item.Title, text, by, row.Seq, row.Root)
                 : !own.TryGetValue(row.Place, out var chat) ? null
                 : entry.At >= chat.Since ? new There(SearchKind.Chat, chat.Name, text, by, row.Seq)
                 // Who came later sees what is on top, and the files.

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Elections;
 using Grains.Organisation;
 using Storage;
 
@@ -25,7 +24,7 @@ public sealed record AskExclusion(string? RequestId, string? Member, [property: 
 public sealed record DecideExclusion(string? RequestId, [property: JsonRequired] ExclusionState State, string? Reason = null);
 
 /// <summary>An organisation asks, the level above consents, and a meeting votes. One consent serves one meeting.</summary>
-public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, ElectionStore elections)
+public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, IRunningElections elections)
     : IFeature, IVoteTopic, IDesk
 {
     public const string Topic = "exclusion";
@@ -117,7 +116,7 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
 
         return meeting.Votes.Any(static vote => vote.State == VoteState.Closed)
             && (meeting.Charter.Type != GatheringType.BranchMeeting
-                || await elections.Running(meeting.Charter.Node) is null or { Stage: ElectionStage.Elected });
+                || !await elections.IsElecting(meeting.Charter.Node));
     }
 
     private static Sql ConsentedFor(Meeting meeting) => $"node = {meeting.Charter.Node} and state = 'Consented'";

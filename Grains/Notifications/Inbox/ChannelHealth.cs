@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Notifications;
@@ -9,7 +10,7 @@ namespace Grains.Notifications;
 public sealed record ChannelFigures(Way Channel, long Tried, long Failed, DateTimeOffset? FailedAt, string? Why);
 
 /// <summary>Counts what providers take and what they do not, for operators, and warns them.</summary>
-public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> channels, Sms sms, TimeProvider clock) : IFeature, IWatch
+public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> channels, Sms sms, TimeProvider clock) : IFeature, IWatch, IPhoneReach
 {
     /// <summary>So long a channel fails before operators are told.</summary>
     internal static readonly TimeSpan WarnAfter = TimeSpan.FromMinutes(5);
@@ -64,6 +65,9 @@ public sealed class ChannelHealth(HubDatabase database, IEnumerable<IChannel> ch
             await database.Execute(Alarm.Line($"channel/{way}/{since.ToUnixTimeMilliseconds()}", now));
         }
     }
+
+
+    public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != Way.WebPush);
 
     private static (string Zh, string En) NameOf(Way way) => way switch
     {

@@ -36,6 +36,8 @@ public sealed partial class Dispatcher(
     private static readonly SemaphoreSlim Budget = new(1);
     private Task _deciding = Task.CompletedTask;
 
+    public DuePriority Priority => DuePriority.RingsPhones;
+
     /// <summary>The next round goes on while providers take their time: one that hangs delays no other.</summary>
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)
     {

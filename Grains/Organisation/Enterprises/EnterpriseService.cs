@@ -1,4 +1,3 @@
-using Grains.Supervision;
 using Microsoft.Extensions.Options;
 using Storage;
 
@@ -36,7 +35,7 @@ public sealed record EndEnterprise(string? RequestId, [Optional] string? Into, [
 
 /// <summary>Changes of the registry of enterprises, by officers of the node that covers an enterprise, or above.</summary>
 public sealed class EnterpriseService(
-    TreeService tree, TreeQueries nodes, EnterpriseRegistry registry, HubDatabase database, IOrganisationStore organisation, IOptions<UnitPolicy> policy)
+    TreeService tree, TreeQueries nodes, EnterpriseRegistry registry, HubDatabase database, IOrganisationStore organisation, IOptions<UnitPolicy> policy, IOfficeGuard guard)
     : IFeature
 {
     private const int IdLength = 24;
@@ -147,7 +146,7 @@ public sealed class EnterpriseService(
             (await registry.Declared(id)).FirstOrDefault(d => d.Id == asked.Id) is not { } declared ? Rulebook.NotFound : TreeService.Touch(enterprise.Node)
                 .Must($"update enterprise_member set ended_at = {change.At} where id = {asked.Id} and ended_at is null")
                 .Answer(OrganisationAnswer.Text(asked.Id!))
-                .Then(await ContractHold.Ask(database, declared.Member, asked.OtherCause)));
+                .Then(await guard.BeforeEnd(declared.Member, asked.OtherCause)));
 
     public Task<OrganisationAnswer> Seat(Actor by, string id, GrantSeat asked)
     {

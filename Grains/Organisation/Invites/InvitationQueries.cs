@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Organisation;
@@ -16,14 +15,9 @@ public sealed record Invitee(
     string Member, string Name, string Branch, bool HasPost, DateTimeOffset? SlipUntil, [property: JsonIgnore] string Path);
 
 /// <summary>What officers see of the first days.</summary>
-public sealed class InvitationQueries(HubDatabase database, IEnumerable<IChannel> channels, Sms sms, TimeProvider clock) : IFeature
+public sealed class InvitationQueries(HubDatabase database, TimeProvider clock) : IFeature
 {
     private const int BelowMost = 500;
-
-    /// <summary>
-    /// Whether a messenger, mail or SMS is set up. The browser's own messages need each person's consent, and do not count.
-    /// </summary>
-    public bool ReachesClosedPhones => sms.IsOn || channels.Any(static it => it.IsOn && it.Way != Way.WebPush);
 
     public async Task<Turnout> Of(NodeRow node, CancellationToken cancellation) =>
         await Count($"t.id = {node.Id}", cancellation) is [var all] ? all : new Turnout(node.Id, node.Name, 0, 0);

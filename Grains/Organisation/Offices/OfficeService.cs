@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Supervision;
 using Storage;
 
 namespace Grains.Organisation;
@@ -30,7 +29,7 @@ public sealed record Keeper(string Node, string Member);
 /// The posts of nodes: who holds what, appointing and ending, terms that run out. That a node has one secretary the
 /// database holds by an index.
 /// </summary>
-public sealed class OfficeService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation) : IFeature, IDueSource, INodeEnds, IDesk
+public sealed class OfficeService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, IOfficeGuard guard) : IFeature, IDueSource, INodeEnds, IDesk
 {
     public const int YearsLeast = 1;
     public const int YearsMost = 5;
@@ -82,7 +81,7 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
                     where member = {running.Member} and node = {node} and role = {running.Role} and since = {running.Since}
                         and ended_at is null and (until is null or until > {now})
                     """)
-                .Then(await ContractHold.Ask(database, running.Role == Role.Secretary && !own ? running.Member : null, asked.OtherCause));
+                .Then(await guard.BeforeEnd(running.Role == Role.Secretary && !own ? running.Member : null, asked.OtherCause));
         });
 
     /// <summary>

@@ -158,6 +158,17 @@ public static partial class RosterWords
             || System.Text.Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark or UnicodeCategory.PrivateUse) ? name : null;
     }
 
+
+    /// <summary>As exports write it, with 非在册 spelled out.</summary>
+    public static string InFull(Relation relation) => relation switch
+    {
+        Relation.Registered => "在册",
+        Relation.TemporaryLetter => "非在册（介绍信）",
+        Relation.ActivityCard => "非在册（活动证）",
+        Relation.Pocket => "非在册（口袋党员）",
+        _ => "非在册（不明）",
+    };
+
     [GeneratedRegex(@"(?<=.)[(（][\p{L}，、]{1,10}[)）]$")]
     private static partial Regex Bracketed();
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Dues;
 using Storage;
 using Storage.Queries;
 
@@ -18,7 +17,7 @@ public sealed record FirstCandidate(string Member, string Name, string Branch, b
 
 /// <summary>The steps of a set-up. Each is stored when it is taken, so that a set-up goes on where it was left.</summary>
 public sealed class SetupService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, TimeProvider clock) : IFeature
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, IEnumerable<IBranchSetup> features, TimeProvider clock) : IFeature
 {
     private const int CandidatesMost = 50;
 
@@ -96,17 +95,14 @@ public sealed class SetupService(
             .May($"delete from setup_link")
             .Then(await Secretaries.Appointment(database, first, root, now))
             .Then(Joining.Open(member, hash, officer: null, now))
-            .Then(root.Kind == NodeKind.Branch ? OwnBooks(root.Id, now) : new Changes())
+            .Then(root.Kind == NodeKind.Branch ? Prepare(root.Id, now) : new Changes())
             .Audit(SetupActions.Finish, member));
         return refusal == Rulebook.Overtaken ? Rulebook.SetupLink : refusal;
     }
 
-    // A committee's finance officer opens its books with the balances that they take over. A branch may have no such officer.
-    private Changes OwnBooks(string branch, DateTimeOffset now)
-    {
-        var month = calendar.DateOf(now).FirstOfMonth();
-        return Closing.Opening(branch, month, [], now).Must(Billing.Again(month)).Audit(FundActions.Open, "");
-    }
+    private Changes Prepare(string branch, DateTimeOffset now) =>
+        features.Aggregate(new Changes(), (changes, feature) => changes.Then(feature.Prepare(branch, now)));
+
 }
 
 /// <summary>What the audit calls that which is done here. The names are stored: never rename one.</summary>

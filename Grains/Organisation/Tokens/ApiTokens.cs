@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Gatherings;
 using Storage;
 
 namespace Grains.Organisation;
@@ -32,7 +31,7 @@ public sealed record NewToken(string? Name, TokenScope[]? Scopes, int Days, stri
 public sealed record ShownOnce(string Secret);
 
 /// <summary>Tokens and bots. The hub keeps only a hash of each.</summary>
-public sealed class ApiTokens(HubDatabase database, CommandRunner commands, ChatQueries chats, TimeProvider clock) : IFeature
+public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMemberChats chats, TimeProvider clock) : IFeature
 {
     public const int DaysMost = 365;
     /// <summary>For one member, or one node.</summary>
@@ -53,8 +52,8 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, Chat
         (await database.Query<ApiToken>($"{Tokens} where t.until > {clock.Now()} order by t.at desc, t.id", cancellation)).Select(static it => it with { Name = "" });
 
     /// <summary>The chats that the member may give a bot.</summary>
-    public async Task<IEnumerable<OwnChat>> BotChats(Actor by, CancellationToken cancellation) =>
-        (await chats.OfMember(by.Member, cancellation)).Where(chat => Led(by).Contains(chat.Node));
+    public async Task<IEnumerable<BotChat>> BotChats(Actor by, CancellationToken cancellation) =>
+        (await chats.Of(by.Member, cancellation)).Where(chat => Led(by).Contains(chat.Node));
 
     public async Task<(Refusal? Refusal, ShownOnce? Token)> Add(Actor by, NewToken asked)
     {

@@ -1,97 +1,19 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Json.Serialization;
-using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Services;
-using Grains.Study;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Registry;
-
-/// <summary>Fields of a member's own data that can be asked to be put right. The names are stored; never rename one.</summary>
-public enum CorrectionField
-{
-    Name,
-    Phone,
-    /// <summary>Day of joining, <c>yyyy-MM-dd</c>.</summary>
-    Joined,
-    /// <summary>A <see cref="Core.Category"/>.</summary>
-    Category,
-    /// <summary>A <see cref="Core.Relation"/>.</summary>
-    Relation,
-    /// <summary>The member's <see cref="MeetingMark"/> at the gathering that the correction is about.</summary>
-    Attendance,
-    /// <summary>A figure of the member's month.</summary>
-    Figure,
-    /// <summary>The member's 学时 of one kind in one year.</summary>
-    Hours,
-    /// <summary>工号.</summary>
-    StaffNumber,
-    /// <summary>The member's 一线 stints in one year.</summary>
-    Stints,
-}
-
-/// <summary>What became of a correction. The names are stored; never rename one.</summary>
-public enum CorrectionState
-{
-    Open,
-    Applied,
-    Refused,
-    /// <summary>The member has taken it back.</summary>
-    Withdrawn,
-}
-
-/// <summary>A member asks for a field to be put right.</summary>
-/// <param name="About">Of <see cref="CorrectionField.Figure"/>: the month and the figure, such as <c>2026-10/days</c>. It needs no more than that.
-/// Of <see cref="CorrectionField.Hours"/>: the year and the kind, such as <c>2026/lesson</c>.
-/// Of <see cref="CorrectionField.Stints"/>: <c>2026/stints</c>.
-/// Asked again after an answer, or where none came in time, it goes one level up, once.</param>
-public sealed record FileCorrection(string? RequestId, [property: JsonRequired] CorrectionField Field, [Optional] string? Wanted, [Optional] string? Reason, [Optional] string? About);
-
-/// <summary>The member takes it back.</summary>
-public sealed record WithdrawCorrection(string? RequestId);
-
-/// <summary>An officer applies it or refuses it; a refusal needs its reason in writing, and so does any decision about a figure.</summary>
-/// <param name="Figure">What a disputed figure is to be: a whole number, or for hours a multiple of 0.5.</param>
-public sealed record DecideCorrection(string? RequestId, [property: JsonRequired] bool Apply, [Optional] string? Answer, [Optional] double? Figure);
-
-/// <summary>A correction that a member asked for; times are Unix milliseconds.</summary>
-/// <param name="Was">The value on record when it was asked for (for hours, when it was decided); empty where there was none.</param>
-/// <param name="Wanted">The value as it is to be, in the form that is stored.</param>
-/// <param name="DueAt">When it ought to be decided.</param>
-/// <param name="Answer">What the officer wrote.</param>
-/// <param name="DecidedBy">The officer's name.</param>
-/// <param name="About">The month and the figure; empty for other fields.</param>
-/// <param name="Level">1: the member has taken it one level up.</param>
-/// <param name="DecidedIn">Path of the organisation whose officer decided before it was taken up.</param>
-/// <param name="Member">Whose it is, by name, and their <paramref name="Organisation"/> today: at the desk only.</param>
-[method: ExplicitConstructor]
-public sealed record Correction(
-    string Id, CorrectionField Field, string About, int Level, string Was, string Wanted, string Reason, long FiledAt, long DueAt, CorrectionState State,
-    string? Answer, string? DecidedBy, long? DecidedAt, string? Member, string? Organisation, [property: JsonIgnore] string MemberId,
-    [property: JsonIgnore] string Node, [property: JsonIgnore] NodeKind Kind, [property: JsonIgnore] string Path, [property: JsonIgnore] string? DecidedIn,
-    [property: JsonIgnore] string Barred)
-{
-    /// <summary>At the desk: it ought to have been decided by now.</summary>
-    public bool? Overdue { get; init; }
-
-    /// <summary>At the desk: this officer may decide it.</summary>
-    public bool? May { get; init; }
-
-    /// <summary>The topic of the meeting whose attendance is disputed.</summary>
-    public string? Meeting { get; init; }
-}
 
 /// <summary>
 /// Members say what is wrong in their data, and officers put it right. What is written holds only while the correction is
 /// open and the value is the one it was asked against, so of two officers at once one decides.
 /// </summary>
 public sealed class CorrectionService(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, MonthLines months, Hours hours, HubCalendar calendar,
-    StintQueries stints, WorkingDays workingDays) : IFeature, IDueSource, IDesk
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, OfficeService offices, OwnMarks marks, HubCalendar calendar,
+    IEnumerable<ICorrectable> figures, WorkingDays workingDays) : IFeature, IDueSource, IDesk, IDeskDeadlines
 {
     private const int ReasonMost = 500;
     internal const string Notice = "correction";
@@ -106,7 +28,7 @@ public sealed class CorrectionService(
 
     /// <summary>Answers the id of the new correction.</summary>
     public Task<CommandOutcome> File(string member, FileCorrection asked) =>
-        IsFigure(asked.Field) || asked.Field == CorrectionField.Attendance ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
+        FigureOf(asked.Field) is not null || asked.Field == CorrectionField.Attendance ? Dispute(member, asked) : commands.RunFor(member, asked.RequestId, $"file {asked.Field}", async now =>
         {
             if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
             {
@@ -143,6 +65,10 @@ public sealed class CorrectionService(
                 """);
         });
 
+
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"correction", $"due_at", $"filed_at", $"state = 'Open'").Recount(database, calendar, FigureDays);
+
     private Task<CommandOutcome> Dispute(string member, FileCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"file {asked.About}", async now =>
         {
@@ -163,9 +89,9 @@ public sealed class CorrectionService(
             }
 
             var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id", default);
-            if (asked.Field is CorrectionField.Hours or CorrectionField.Stints && before is [.., var last])
+            if (FigureOf(asked.Field) is { KeepsGrowing: true } && before is [.., var last])
             {
-                // Hours and stints grow all year. Once the figure has changed, a dispute is a new matter and not an appeal.
+                // Once the figure has changed, a dispute is a new matter and not an appeal.
                 before = last.State == CorrectionState.Open || count == (last.State == CorrectionState.Applied ? last.Wanted : last.Was) ? [last] : [];
             }
 
@@ -205,28 +131,14 @@ public sealed class CorrectionService(
         });
 
     /// <summary>The figure's stored name, its value now, and the officers who entered it. Null if there is no such figure.</summary>
-    private async Task<(string About, string? Count, IReadOnlyList<string> EnteredBy)?> Disputed(string member, FileCorrection asked)
+    private async Task<DisputedFigure?> Disputed(string member, FileCorrection asked)
     {
         if (asked is { Field: CorrectionField.Attendance, About: var gathering })
         {
-            return await marks.Of(gathering ?? "", member) is { } mark ? (gathering!, $"{mark}", await marks.EnteredBy(gathering!, member)) : null;
+            return await marks.Of(gathering ?? "", member) is { } mark ? new DisputedFigure(gathering!, $"{mark}", await marks.EnteredBy(gathering!, member)) : null;
         }
 
-        if (asked.Field == CorrectionField.Stints)
-        {
-            return await stints.Figure(member, asked.About);
-        }
-
-        if (asked.Field == CorrectionField.Hours)
-        {
-            return hours.ParseFigure(asked.About) is var (year, kind)
-                ? ($"{year}/{kind}", (await hours.Figure(member, year, kind)).Hours.ToString(CultureInfo.InvariantCulture), await hours.EnteredBy(member, year, kind))
-                : null;
-        }
-
-        return asked.About?.Split(MonthDispute.Sign) is [var text, var name] && months.Shown(text) is { } month && MonthLines.FigureOf(name) is { } figure
-            ? (MonthDispute.Name(month, figure), (await months.Count(member, month))?[(int)figure]?.ToString(CultureInfo.InvariantCulture), await months.EnteredBy(member, month, figure))
-            : null;
+        return await FigureOf(asked.Field)!.Find(member, asked.About);
     }
 
     public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
@@ -249,13 +161,13 @@ public sealed class CorrectionService(
                 return refusal == Rulebook.DataRolls ? Rulebook.NotFound : refusal;
             }
 
-            var isFigure = IsFigure(found.Field);
-            if (!IsReason(asked.Answer, needed: !asked.Apply || isFigure))
+            var figure = FigureOf(found.Field);
+            if (!IsReason(asked.Answer, needed: !asked.Apply || figure is not null))
             {
                 return Rulebook.CorrectionReason;
             }
 
-            if (isFigure && asked.Apply && !IsPossible(found, asked.Figure))
+            if (figure is not null && asked.Apply && !(asked.Figure is >= 0 and var value && figure.IsPossible(found.About, value)))
             {
                 return Rulebook.CorrectionFigure;
             }
@@ -284,12 +196,10 @@ public sealed class CorrectionService(
                 return asked.Apply ? changes.Then(await marks.Correct(by, id, found.About, found.MemberId, Enum.Parse<MeetingMark>(found.Wanted), now)) : changes;
             }
 
-            if (isFigure)
+            if (figure is not null)
             {
                 // Hours are decided as they stand now. Otherwise a check-in added to settle the dispute would count twice.
-                var was = hours.ParseFigure(found.About) is var (year, kind)
-                    ? (await hours.Figure(found.MemberId, year, kind)).Hours.ToString(CultureInfo.InvariantCulture)
-                    : (await stints.Figure(found.MemberId, found.About))?.Count ?? found.Was;
+                var was = (figure.KeepsGrowing ? await figure.Find(found.MemberId, found.About) : null)?.Count ?? found.Was;
                 var wanted = asked.Apply ? asked.Figure?.ToString(CultureInfo.InvariantCulture) : found.Wanted;
                 return changes.Must($"update correction set was = {was}, wanted = {wanted} where id = {id}").May(new Word(found.MemberId, Urgency.Soon, now).Line);
             }
@@ -403,11 +313,7 @@ public sealed class CorrectionService(
         {which}
         """;
 
-    private static bool IsFigure(CorrectionField field) => field is CorrectionField.Figure or CorrectionField.Hours or CorrectionField.Stints;
-
-    private static bool IsPossible(Correction dispute, double? figure) => figure is >= 0 && (dispute.Field == CorrectionField.Hours
-        ? HourRules.IsWholeOrHalf(figure.Value) && figure <= HourRules.YearCap
-        : double.IsInteger(figure.Value) && figure <= (dispute.Field == CorrectionField.Stints ? StintQueries.YearMost : MonthDispute.Maximum(dispute.About)));
+    private ICorrectable? FigureOf(CorrectionField field) => figures.FirstOrDefault(figure => figure.Field == field);
 
     private static bool IsAbove(Correction correction) => correction.Level > 0 || CorrectionValue.IsStanding(correction.Field);
 

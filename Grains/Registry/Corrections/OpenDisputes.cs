@@ -4,11 +4,10 @@ using Storage;
 namespace Grains.Registry;
 
 /// <summary>Whose figures are disputed and not decided yet: whoever reads one of them reads 「有异议」 beside it.</summary>
-public sealed class OpenDisputes(HubDatabase database) : IFeature
+public sealed class OpenDisputes(HubDatabase database) : IFeature, IAttendanceDisputes
 {
     public Task<HashSet<string>> OfMeeting(string gathering) => Members($"field = {CorrectionField.Attendance} and about = {gathering}");
 
-    /// <summary>The marks that stood first, of those members whose dispute was upheld.</summary>
     public async Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering) => (await database.Query<(string Member, MeetingMark Was)>($"""
         select member, was from correction where field = {CorrectionField.Attendance} and about = {gathering} and state = 'Applied' order by decided_at, filed_at
         """)).DistinctBy(static it => it.Member).ToDictionary();

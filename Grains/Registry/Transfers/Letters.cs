@@ -47,7 +47,7 @@ public sealed record TakeLetter(string? RequestId, string? Text, [Optional] stri
 /// <summary>A transfer between two installations: the source signs a letter, the target makes a case of it and signs a receipt.</summary>
 public sealed class Letters(
     HubDatabase database, CommandRunner commands, Partners partners, TransferQueries queries, TransferService transfers, NumberMint numbers, RestoreHold hold,
-    HubCalendar calendar, TimeProvider clock) : IFeature
+    HubCalendar calendar, TimeProvider clock) : IFeature, INewcomers
 {
     /// <summary>A test copy has the real system's key, so it signs nothing.</summary>
     public async Task<CaseLetter> Of(Transfer it)

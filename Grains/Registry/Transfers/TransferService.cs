@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.Extensions.Options;
 using Storage;
 
@@ -12,7 +11,7 @@ namespace Grains.Registry;
 /// </summary>
 public sealed class TransferService(
     CommandRunner commands, HubDatabase database, TransferQueries queries, IOrganisationStore organisation, OfficeService offices, FilingPost post,
-    IOptions<TransferOptions> options, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock) : IFeature, IDueSource
+    IOptions<TransferOptions> options, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock, IOfficeGuard guard) : IFeature, IDueSource
 {
     /// <summary>Cases woken at one turn of the clock; the others wait for the next.</summary>
     private const int WokenAtOnce = 200;
@@ -142,7 +141,7 @@ public sealed class TransferService(
         return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
             : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? Rulebook.PocketSoon
             // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
-            : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work ? changes.Then(await ContractHold.Ask(database, it.Member, otherCause: false))
+            : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
             : changes;
     });
 

@@ -57,7 +57,7 @@ public sealed class ActivityQueries(
             row.State == ActivityState.Seeking ? await hosts.Below(by, row.Node) : [], [.. all.Select(static it => it.Node).Where(unit => Hosts.ActsFor(by, unit))]);
         var room = await database.First<string>($"""
             select g.id from gathering g join member m on m.id = {by.Member}
-            where g.activity = {id} and g.state = 'Open' and ({may.Host is not null} = 1 or m.id in ({ActivityRooms.Placed($"g.activity", $"g.opens_at")}))
+            where g.activity = {id} and g.state = 'Open' and ({may.Host is not null} = 1 or m.id in ({ActivityRoster.Placed($"g.activity", $"g.opens_at")}))
             """);
         return new ActivityPage(
             (await Briefs(by, [row]))[0], row.About, row.Place, row.Reason, row.Revision, row.DueAt,

@@ -11,7 +11,7 @@ namespace Grains.Services;
 public sealed class ActivityRooms(
     HubDatabase database, ActivityStore store, ActivityPlaces places, Summoning summoning, IOrganisationStore organisation, IGrainFactory grains, TimeProvider clock) : IFeature
 {
-    private static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
+    internal static readonly TimeSpan Early = TimeSpan.FromMinutes(30);
 
     /// <summary>Answers the gathering's id. While one is open, that is the one.</summary>
     public async Task<CommandOutcome> Open(Actor by, string id)
@@ -45,19 +45,4 @@ public sealed class ActivityRooms(
     }
 
     internal static bool IsOn(OptionView option, DateTimeOffset now) => option.StartsAt - Early <= now && now < option.EndsAt;
-
-    /// <summary>Who has a place for a time that is on when the gathering opens, in the column <c>member</c>.</summary>
-    internal static Sql Placed(Sql activity, Sql opensAt) => $"""
-        select p.member from activity_place p join activity_option t on t.activity = p.activity and t.nth = p.choice
-        where p.activity = {activity} and p.placed = 1 and t.starts_at - {(long)Early.TotalMilliseconds} <= {opensAt} and t.ends_at > {opensAt}
-        """;
-
-    /// <summary>The lines of <see cref="Rosters"/>: who has a place, and the officers of all hosts.</summary>
-    internal static Sql Ties(GatheringCharter charter) => $"""
-        select m.id as member, m.name, h.name as unit, m.category, m.relation, case when {Rosters.PartyMember} then 1 else 0 end as expected, 0 as eligible, 0 as granted, 0 as tie
-        from member m join node h on h.id = m.node where m.id in ({Placed($"{charter.Activity}", $"{charter.OpensAt}")})
-        union all
-        select m.id, m.name, h.name, m.category, m.relation, 0, 0, 0, 1
-        from member m join node h on h.id = m.node where m.id in ({Hosts.Officers(ActivityStore.Agreed(charter.Activity!))})
-        """;
 }

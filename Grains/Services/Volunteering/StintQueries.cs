@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Grains.Gatherings;
+using Grains.Registry;
 using Storage;
 using Storage.Queries;
 
@@ -84,9 +85,9 @@ public sealed class StintQueries(HubDatabase database, Quotas quotas, HubCalenda
     internal async Task<Stint?> One(string id) => await Read($"s.id = {id}") is [var stint] ? stint : null;
 
     /// <summary>For 有误: the figure's stored name, its value now, and the officers who decided its stints. Null if there is no such figure.</summary>
-    internal async Task<(string About, string? Count, IReadOnlyList<string> EnteredBy)?> Figure(string member, string? about) =>
+    internal async Task<DisputedFigure?> Figure(string member, string? about) =>
         Enumerable.Range(Today.Year - 1, 2).FirstOrDefault(it => About(it) == about) is > 0 and var year
-            ? (About(year), (await Done(member, year)).ToString(CultureInfo.InvariantCulture),
+            ? new DisputedFigure(About(year), (await Done(member, year)).ToString(CultureInfo.InvariantCulture),
                 await database.Query<string>($"select distinct s.decided_by from stint s where s.member = {member} and {In(year)} and s.decided_by is not null"))
             : null;
 

@@ -1,7 +1,6 @@
 using Dapper;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Supervision;
 using Storage;
 using Storage.Queries;
 
@@ -79,7 +78,7 @@ internal sealed record Reading(IReadOnlyList<string> Nodes, IReadOnlySet<string>
 
 /// <summary>What members read, and what they have chosen, opened and sent in.</summary>
 public sealed class Readership(
-    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Shelves shelves, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock) : IFeature
+    CommandRunner commands, HubDatabase database, IOrganisationStore organisation, Shelves shelves, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock, IBulletins published) : IFeature, IInterests, IStudyMaterial
 {
     private const int NodesMost = 100;
     private const int RecentWeeks = 4;
@@ -99,8 +98,8 @@ public sealed class Readership(
         var (reading, brief) = (await Of(by, own), Brief(own));
         var items = Merge(await shelves.Week(reading.All, first), reading, now);
         // One that is published on a Sunday is still news on Monday.
-        var bulletins = await database.Query<BulletinLine>(
-            BulletinQueries.Between(by, calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue), calendar.At(first.AddDays(7), TimeOnly.MinValue)), cancellation);
+        var bulletins = await published.Between(
+            by, calendar.At(monday is null ? today.AddDays(-6) : first, TimeOnly.MinValue), calendar.At(first.AddDays(7), TimeOnly.MinValue), cancellation);
         if (monday is not null)
         {
             return new StudyWeek(first, StudyRules.NumberOf(first), [.. items.Select(brief)], [], [], null, [], []) { Bulletins = bulletins };

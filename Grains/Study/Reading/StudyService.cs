@@ -57,7 +57,7 @@ public sealed record WorkingItem(
 }
 
 /// <summary>Writing, reviewing, releasing, correcting and withdrawing what a node publishes.</summary>
-public sealed class StudyService(CommandRunner commands, HubDatabase database, Shelves shelves, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk, INodeEnds
+public sealed class StudyService(CommandRunner commands, HubDatabase database, Shelves shelves, HubCalendar calendar, TimeProvider clock) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     internal const string Notice = "study";
     private const int StudiosMost = 50;
@@ -320,6 +320,11 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     internal Task<WorkingItem?> Find(string id, CancellationToken cancellation = default) => First($"i.id = {id}", cancellation);
 
     internal Task<IReadOnlyList<WorkingItem>> Items(Sql which, CancellationToken cancellation) => database.Query<WorkingItem>(Select(which), cancellation);
+
+
+    // Only until the first edit is it known when an article was sent in.
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"study_item", $"due_at", $"edited_at", $"stage = 'Review' and revision = 1").Recount(database, calendar, StudyRules.AnswerDays);
 
     private Task<WorkingItem?> First(Sql which, CancellationToken cancellation) => database.First<WorkingItem>(Select(which), cancellation);
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Organisation;
+using Grains.Study;
 
 namespace Grains.Supervision;
 
@@ -36,10 +37,6 @@ public sealed record BulletinName([property: JsonIgnore] string Member, string N
 public sealed record BulletinView(
     string Id, string Node, string NodeName, string Period, string Title, string Words, BulletinFacts Facts, long Version, DateTimeOffset? PublishedAt, bool MayWrite, BulletinName[] Names,
     BulletinName? Mine);
-
-/// <param name="At">When it was published; absent for a draft.</param>
-[method: ExplicitConstructor]
-public sealed record BulletinLine(string Id, string Title, string NodeName, DateTimeOffset? At);
 
 public sealed record BulletinList(BulletinLine[] Lines, bool More);
 

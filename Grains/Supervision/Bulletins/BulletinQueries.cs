@@ -1,12 +1,13 @@
 using System.Text.Json;
 using Grains.Organisation;
+using Grains.Study;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Supervision;
 
 /// <summary>Bulletins as people read them, and the facts from which they are drafted.</summary>
-public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, DutyQueries duties, HubCalendar calendar, TimeProvider clock) : IFeature
+public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, DutyQueries duties, HubCalendar calendar, TimeProvider clock) : IFeature, IBulletins
 {
     /// <summary>What stands in place of a name without consent.</summary>
     public const string Somebody = "某同志";
@@ -57,8 +58,8 @@ public sealed class BulletinQueries(HubDatabase database, Catalogue catalogue, D
         """);
 
     /// <summary>Those of <see cref="OfMember"/> that were published in these days.</summary>
-    internal static Sql Between(Actor by, DateTimeOffset from, DateTimeOffset to) =>
-        $"{Lines} and b.node in {by.Path.Split('/')} and b.published_at >= {from} and b.published_at < {to} order by b.published_at desc, b.id limit {Paging.Default}";
+    public Task<IReadOnlyList<BulletinLine>> Between(Actor by, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation) => database.Query<BulletinLine>(
+        $"{Lines} and b.node in {by.Path.Split('/')} and b.published_at >= {from} and b.published_at < {to} order by b.published_at desc, b.id limit {Paging.Default}", cancellation);
 
     internal Task<BulletinRow?> Row(string id) => database.First<BulletinRow>($"""
         select b.id, b.node, n.name as node_name, n.path, b.period, b.title, b.words, b.facts, b.version, b.published_at

@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Supervision;
@@ -6,16 +7,14 @@ namespace Grains.Supervision;
 /// While a filing is unanswered, the hub does not end the secretary's post or declaration because of it. The deadline does not
 /// lift the hold: anyone who can end the post can also answer, and a post never ends just because time ran out.
 /// </summary>
-internal static class ContractHold
+public sealed class ContractHold(HubDatabase database) : IFeature, IOfficeGuard
 {
     /// <summary>The filing <c>f</c> is about a secretary. Any other employee reads theirs, but it holds nothing.</summary>
     public static Sql OfSecretary => $"""
         exists (select 1 from office o where o.member = f.member and o.role = 'Secretary' and substr(o.node, 1, 2) = 'b-' and (o.ended_at is null or o.ended_at >= f.at))
         """;
 
-    /// <summary>What a command that ends the member's post or declaration begins with: a refusal, or the proof that nothing was filed meanwhile.</summary>
-    /// <param name="otherCause">The officer states that the end has nothing to do with the contract. That goes on record.</param>
-    public static async Task<Changes> Ask(HubDatabase database, string? member, bool otherCause)
+    public async Task<Changes> BeforeEnd(string? member, bool otherCause)
     {
         if (member is null)
         {

@@ -6,7 +6,7 @@ namespace Grains.Supervision;
 
 /// <summary>Changes to a secretary's contract are filed before they take effect, and the level above acknowledges or objects.</summary>
 public sealed class ContractService(
-    CommandRunner commands, HubDatabase database, ContactService contacts, ContactPolicies policies, Parties parties, WorkingDays workingDays) : IFeature, IDesk, INodeEnds
+    CommandRunner commands, HubDatabase database, ContactService contacts, ContactPolicies policies, Parties parties, WorkingDays workingDays) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     /// <summary>Unanswered filings of one sender.</summary>
     private const int OpenMost = 5;
@@ -58,6 +58,10 @@ public sealed class ContractService(
             .Select(static it => new Matter(MatterKind.Contract, it.Id, it.NodeName, it.At, it.DueAt));
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update contract_filing set node = {into} where node = {node}");
+
+
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"contract_filing", $"due_at", $"at", $"state = 'Open'").Recount(database, calendar, async at => (await policies.At(at)).AnswerDays);
 
     private static bool Sees(Actor by, ContractRow it) => it.Member == by.Member || Parties.IsAbove(by, it.Path);
 

@@ -1,32 +1,12 @@
 using Grains.Gatherings;
 using Grains.Study;
 using Storage;
-using Storage.Journal;
 using static Grains.Core.GatheringType;
 
 namespace Grains.Supervision;
 
-/// <summary>A duty that a gathering can serve.</summary>
-/// <param name="Chosen">The signer confirmed it; until then, the agenda proposes it.</param>
-/// <param name="Proves">The gathering meets what this duty asks, for at least one organisation.</param>
-public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, bool Proves);
-
-/// <summary>Which duties a gathering that is over can serve, and what it lacks.</summary>
-/// <param name="GroupStudy">It is 集中学习.</param>
-/// <param name="ForBranches">It is held above the branches or by a club, so each branch's own people decide whether it counts there.</param>
-/// <param name="Kinds">The kinds that an amendment can give it.</param>
-public sealed record DutyProof(
-    DutyClaim[] Duties, bool GroupStudy, bool IsSigned, bool LongEnough, bool EnoughPresent, int ShortestMinutes, bool ForBranches, GatheringType[] Kinds);
-
-/// <summary>What a signature says that the gathering was.</summary>
-[GenerateSerializer, Immutable, Alias("served-duties")]
-public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomFact
-{
-    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)} where id = {gathering}");
-}
-
 /// <summary>Proposes the duties of a gathering, and checks those that its signer confirms. Only a duty that the record names can be confirmed.</summary>
-public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyPolicies policies, ProceedingsQueries proceedings, HubCalendar calendar) : IFeature
+public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyPolicies policies, ProceedingsQueries proceedings, HubCalendar calendar) : IFeature, IMeetingDuties
 {
     public async Task<DutyProof> Of(Actor by, GatheringCharter charter)
     {
@@ -44,7 +24,7 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
     }
 
     /// <summary>Without a list, it keeps the duties it has. With another kind, it gets those that are proposed for that one.</summary>
-    internal async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties)
+    public async Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties)
     {
         var (gathering, versions) = ((await judge.Find(charter.Id))!, await policies.Versions());
         if (kind is { } other && other != gathering.Type)
@@ -62,6 +42,9 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
             : chosen.Except(await Offered(gathering, versions)).Any() ? (Rulebook.DutyNotNamed, null)
             : (null, new ServedDuties(gathering.Type, chosen));
     }
+
+
+    public async Task<int> SignDays(DateOnly day, CancellationToken cancellation) => (await policies.Versions(cancellation)).On(day).SignDays;
 
     private async Task<string[]> Offered(DutyGathering gathering, DutyVersions versions) => Serving.Named(
         gathering.Host, gathering.Type,

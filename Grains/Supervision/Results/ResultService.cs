@@ -32,7 +32,7 @@ public sealed record ResultLine(
 public sealed record ResultList(ResultLine[] Lines, bool More);
 
 /// <summary>Results that members and units enter, and that the secretary confirms. They earn no points.</summary>
-public sealed class ResultService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, WorkingDays workingDays) : IFeature, IDesk, INodeEnds
+public sealed class ResultService(CommandRunner commands, HubDatabase database, IOrganisationStore organisation, HubCalendar calendar, WorkingDays workingDays) : IFeature, IDesk, INodeEnds, IDeskDeadlines
 {
     public const string Notice = "result";
     internal const int ConfirmDays = 5;
@@ -109,6 +109,10 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
 
     void INodeEnds.Ends(Changes changes, string node, TreeEvent change) =>
         changes.May($"update result set node = coalesce((select parent from node where id = {node}), node) where node = {node} and state = {ResultState.Waiting}");
+
+
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"result", $"due_at", $"at", $"state = 'Waiting'").Recount(database, calendar, ConfirmDays);
 
     /// <summary>The secretary or a deputy; the level above where there is neither.</summary>
     private static Sql Decides(Actor by) =>

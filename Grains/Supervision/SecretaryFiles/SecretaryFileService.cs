@@ -5,7 +5,7 @@ namespace Grains.Supervision;
 /// <summary>What a person can write into their file, which is words and objections but never a figure, and what waits there.</summary>
 public sealed class SecretaryFileService(
     CommandRunner commands, HubDatabase database, FileTerms terms, SecretaryFileQueries files, Goals goals, WorkingDays workingDays, HubCalendar calendar, TimeProvider clock)
-    : IFeature, IDesk
+    : IFeature, IDesk, IDeskDeadlines
 {
     internal const int AnswerDays = 5;
 
@@ -94,6 +94,10 @@ public sealed class SecretaryFileService(
     }
 
     // The title names the organisation, because a look at the person's file is put on record.
+
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"file_objection", $"due_at", $"at", $"answered_at is null").Recount(database, calendar, AnswerDays);
+
     private static Matter Line(FileTerm term, int year, string variant, DateTimeOffset? since, DateTimeOffset? due) =>
         new(MatterKind.SecretaryFile, $"{term.Member}/{year}/{variant}", term.NodeName, since, due) { Variant = variant, To = $"/org/files/{term.Member}?year={year}" };
 

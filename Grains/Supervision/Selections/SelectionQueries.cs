@@ -1,10 +1,11 @@
+using Grains.Elections;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Supervision;
 
 /// <summary>What each party reads of a selection.</summary>
-public sealed class SelectionQueries(HubDatabase database, SelectionStore store, Parties parties, TimeProvider clock) : IFeature, IDesk
+public sealed class SelectionQueries(HubDatabase database, SelectionStore store, Parties parties, TimeProvider clock) : IFeature, IDesk, IDeskDeadlines, ISelectedCandidates
 {
     private static Sql Examined => $"exists (select 1 from selection_score c where c.application = a.id and c.part = 'Second')";
 
@@ -57,12 +58,12 @@ public sealed class SelectionQueries(HubDatabase database, SelectionStore store,
     ];
 
     /// <summary>Who is to stand for secretary at the node's next election, by a selection since the last one.</summary>
-    internal static Sql Standing(string node) => $"""
+    public Task<IReadOnlyList<string>> Standing(string node) => database.Query<string>($"""
         select m.name from enterprise e join selection s on s.enterprise = e.id join selection_application a on a.id = s.chosen join member m on m.id = a.member
         where e.node = {node} and s.state = 'Done' and s.result = 'Candidacy'
             and not exists (select 1 from election x where x.node = {node} and x.stage = 'Confirmed' and x.since > s.ended_at)
         order by s.ended_at
-        """;
+        """);
 
     async Task<IEnumerable<Matter>> IDesk.Waits(Actor officer, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -81,6 +82,10 @@ public sealed class SelectionQueries(HubDatabase database, SelectionStore store,
             .. (await parties.NearestFor(officer, disputes, static it => (it.Path, it.GivenBy), now)).Select(static it => new Matter(MatterKind.ScoreDispute, it.Id, it.Title, it.At, it.DueAt)),
         ];
     }
+
+
+    Task IDeskDeadlines.Recount(WorkingDays calendar) =>
+        new StoredDeadline($"selection_dispute", $"due_at", $"at", $"answered_at is null") { Key = $"application || part" }.Recount(database, calendar, Candidates.DisputeDays);
 
     private async Task<OwnApplication[]> Own(Sql which)
     {

@@ -97,7 +97,7 @@ public sealed class ConsultationRoutes : IRoutes
         return new ConsultationLogView(ConsultationEntryView.Of(entries), Math.Max(it.Head, entries.Length > 0 ? entries[^1].Seq : 0));
     }
 
-    private static async Task<Answer<Consultation>> Open(Ask asked, Acting by, PictureGate pictures, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<Answer<Consultation>> Open(Ask asked, Acting by, ConsultationMedia pictures, IGrainFactory grains, CancellationToken cancellation)
     {
         if (!Shape.Id(asked.Id) || asked.Topic is null)
         {
@@ -113,7 +113,7 @@ public sealed class ConsultationRoutes : IRoutes
         return answer.Refusal is { } refused ? refused : Answers.Created(answer.Consultation!.For(by.Actor.Member));
     }
 
-    private static async Task<Answer<ConsultationAckView>> Say([AsParameters] ConsultationCall on, Say asked, PictureGate pictures) =>
+    private static async Task<Answer<ConsultationAckView>> Say([AsParameters] ConsultationCall on, Say asked, ConsultationMedia pictures) =>
         await AskPicture(asked.Picture, on.Id, on.By, pictures, on.Cancellation) ?? await on.Do(asked with { By = on.By });
 
     private static async Task<Answer<ConsultationFigures>> Figures(
@@ -124,7 +124,7 @@ public sealed class ConsultationRoutes : IRoutes
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 
     // A picture that is not the caller's own for this very consultation looks like one that does not exist.
-    private static async Task<Refusal?> AskPicture(PictureRef? picture, string id, Acting by, PictureGate pictures, CancellationToken cancellation) =>
+    private static async Task<Refusal?> AskPicture(PictureRef? picture, string id, Acting by, ConsultationMedia pictures, CancellationToken cancellation) =>
         picture is null ? null
         : !Shape.Picture(picture.Media, picture.Width, picture.Height) ? Rulebook.Invalid
         : await pictures.AskConsultAsync(id, by.Actor.Member, picture, cancellation);

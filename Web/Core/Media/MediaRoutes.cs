@@ -1,4 +1,3 @@
-using Grains.Gatherings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -18,14 +17,14 @@ public sealed class MediaRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapPost("/media", Upload).Takes<MediaForm>("multipart/form-data").Produces<MediaView>(StatusCodes.Status201Created);
-        api.MapGet("/media/{id}", (string id, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation) =>
-            Serve(id, thumb: false, context, gate, media, catchUps, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
-        api.MapGet("/media/{id}/thumb", (string id, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation) =>
-            Serve(id, thumb: true, context, gate, media, catchUps, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet("/media/{id}", (string id, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation) =>
+            Serve(id, thumb: false, context, owners, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
+        api.MapGet("/media/{id}/thumb", (string id, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation) =>
+            Serve(id, thumb: true, context, owners, media, cancellation)).Produces<Stream>(contentType: "application/octet-stream");
     }
 
     private static async Task<IResult> Upload(
-        HttpContext context, PictureGate gate, UploadAllowance allowance, Spool spools, MediaStore media,
+        HttpContext context, IEnumerable<IMediaOwner> owners, UploadAllowance allowance, Spool spools, MediaStore media,
         string? gathering, string? consultation, string? transfer, bool? draft, CancellationToken cancellation)
     {
         var member = context.User.Member();
@@ -34,18 +33,16 @@ public sealed class MediaRoutes : IRoutes
             return Answers.Refused(Rulebook.Invalid);
         }
 
+        var place = new MediaPlace(OrNull(gathering), OrNull(consultation), OrNull(transfer), draft == true);
+        var owner = owners.Single(owner => owner.Owns(place));
         // Asked before a byte of the body is read.
-        if ((gathering is { Length: > 0 }
-            ? await gate.AskUploadAsync(gathering, member, cancellation)
-            : transfer is { Length: > 0 }
-                ? await gate.AskTransferUploadAsync(transfer, member, cancellation)
-                : await gate.AskConsultUploadAsync(consultation!, member, draft == true, cancellation)) is { } refusal)
+        if (await owner.AskUploadAsync(place, member, cancellation) is { } refusal)
         {
             return Answers.Refused(refusal);
         }
 
         var chat = gathering is { Length: > 0 } && Chat.Is(gathering);
-        var most = gathering is { Length: > 0 } && !Threads.IsStudyItem(gathering) ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
+        var most = owner.TakesVideo ? PictureUpload.VideoBodyMost : PictureUpload.BodyMost;
         // Before a refusal too: where the rest of the body may not come in, the connection ends and nobody reads the refusal.
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
@@ -66,7 +63,7 @@ public sealed class MediaRoutes : IRoutes
 
         try
         {
-            return await Store(upload, media, member, gathering, consultation, transfer, cancellation);
+            return await Store(upload, media, member, place, cancellation);
         }
         catch (MediaTooLargeException) when (chat)
         {
@@ -74,14 +71,16 @@ public sealed class MediaRoutes : IRoutes
         }
     }
 
+    private static string? OrNull(string? id) => string.IsNullOrEmpty(id) ? null : id;
+
     private static async Task<IResult> Store(
-        PictureUpload upload, MediaStore media, string member, string? gathering, string? consultation, string? transfer, CancellationToken cancellation)
+        PictureUpload upload, MediaStore media, string member, MediaPlace place, CancellationToken cancellation)
     {
         if (upload.File is { } file)
         {
             Recording.RemoveLocation(file);
             var kept = await media.SaveAsync(
-                new NewMedia(member, gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = UploadLimits.FileMost }, file, cancellation);
+                new NewMedia(member, place.Gathering, MediaPurpose.File, null, "application/octet-stream", 0, 0) { Name = upload.FileName, Most = UploadLimits.FileMost }, file, cancellation);
             return Answers.Created(new FileRef(kept.Id, kept.Name!, kept.Bytes));
         }
 
@@ -90,7 +89,7 @@ public sealed class MediaRoutes : IRoutes
             var kind = upload.ClipKind;
             var saved = await media.SaveAsync(
                 new NewMedia(
-                    member, gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.Recording.ContentType, 0, 0)
+                    member, place.Gathering, kind == ClipKind.Voice ? MediaPurpose.Voice : MediaPurpose.Video, null, clip.Recording.ContentType, 0, 0)
                 {
                     Seconds = upload.Seconds, Most = SpooledClip.VideoMost,
                 },
@@ -110,29 +109,29 @@ public sealed class MediaRoutes : IRoutes
         Task<MediaRow> SaveAsync(SpooledPicture spooled, MediaPurpose purpose, string? original)
         {
             var facts = spooled.Facts;
-            var row = new NewMedia(member, gathering is { Length: > 0 } ? gathering : null, purpose, original, facts.ContentType, facts.Width, facts.Height)
+            var row = new NewMedia(member, place.Gathering, purpose, original, facts.ContentType, facts.Width, facts.Height)
             {
-                Consultation = consultation is { Length: > 0 } ? consultation : null,
-                Transfer = transfer is { Length: > 0 } ? transfer : null,
+                Consultation = place.Consultation,
+                Transfer = place.Transfer,
             };
             return media.SaveAsync(row, spooled.Open(), cancellation);
         }
     }
 
     private static async Task<IResult> Serve(
-        string id, bool thumb, HttpContext context, PictureGate gate, MediaStore media, CatchUps catchUps, CancellationToken cancellation)
+        string id, bool thumb, HttpContext context, IEnumerable<IMediaOwner> owners, MediaStore media, CancellationToken cancellation)
     {
-        if (await gate.FindAsync(id, thumb, context.User.Member(), cancellation) is not { } row)
+        var member = context.User.Member();
+        if (await media.FindAsync(id, cancellation) is not { Purpose: not MediaPurpose.Thumb } row
+            || owners.SingleOrDefault(owner => owner.Owns(new MediaPlace(row.Gathering, row.Consultation, row.Transfer))) is not { } owner
+            || !await owner.MaySeeAsync(row, member, cancellation))
         {
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        if (row is { Purpose: MediaPurpose.Voice or MediaPurpose.Video, Gathering: { } gathering })
-        {
-            await catchUps.Opened(gathering, context.User.Member(), id);
-        }
-
-        return await Serve(row, context, media, cancellation);
+        await owner.ServedAsync(row, member);
+        // A picture without a thumbnail stands in for it.
+        return await Serve(thumb ? await media.ThumbAsync(id, cancellation) ?? row : row, context, media, cancellation);
     }
 
     /// <summary>Sends an upload that the caller is known to be allowed to see.</summary>

@@ -1,4 +1,3 @@
-using Grains.Study;
 using SkiaSharp;
 
 namespace Web.Core;
@@ -13,12 +12,10 @@ internal sealed record SmallPicture(byte[] Jpeg, int Width, int Height)
     private const long MaxDecodedPixels = 25_000_000;
     private const float ShrinkStep = 0.75f;
     private static readonly int[] Qualities = [85, 65];
-    private static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
 
     /// <summary>Null unless the bytes are a complete JPEG, PNG, WebP or GIF of a sane size.</summary>
-    public static SmallPicture? From(byte[] bytes, PictureSize? most = null)
+    public static SmallPicture? From(byte[] bytes, PictureSize most)
     {
-        most ??= InItem;
         if (PictureHeader.Read(bytes) is not { Bomb: false })
         {
             return null;

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -13,12 +12,13 @@ public sealed record Acting(Actor Actor)
 
     /// <exception cref="BadHttpRequestException">The member is gone, and the session with them.</exception>
     public static async ValueTask<Acting> BindAsync(HttpContext context) =>
-        await context.RequestServices.GetRequiredService<IOrganisationStore>().Actor(context.User.Member(), context.RequestAborted) is { } actor
-        && (actor.Offices.Length == 0 || await IsStillOpenAsync(context))
+        await context.RequestServices.GetRequiredService<ICallers>().ActorOf(context) is { } actor
             ? new Acting(actor)
             : throw new BadHttpRequestException("The member or the session is gone.", StatusCodes.Status401Unauthorized);
+}
 
-    // A session is believed for a few seconds. One that a new office has just ended must not act with that office meanwhile.
-    private static async Task<bool> IsStillOpenAsync(HttpContext context) => context.Features.Get<ApiToken>() is not null
-        || await context.RequestServices.GetRequiredService<AccountService>().IsOpen(context.User.Session(), context.RequestAborted);
+/// <summary>Looks up who is calling; null if the member or the session is gone.</summary>
+public interface ICallers
+{
+    Task<Actor?> ActorOf(HttpContext context);
 }

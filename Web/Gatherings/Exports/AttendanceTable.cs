@@ -16,8 +16,8 @@ public static class AttendanceTable
     [
         status.Line.Name.Length > 0 ? status.Line.Name : RollTable.Withheld,
         status.Line.Unit,
-        NameOf(status.Line.Category),
-        NameOf(status.Line.Relation),
+        RosterWords.Of(status.Line.Category),
+        RosterWords.InFull(status.Line.Relation),
         status.Line.Expected ? "是" : "否",
         status.Line.Eligible ? "是" : "否",
         status.Disputed ? $"{NameOf(status.Presence)}（有异议）"
@@ -31,16 +31,7 @@ public static class AttendanceTable
         status.Reason ?? "",
     ];
 
-    internal static string NameOf(Category category) => RosterWords.Of(category);
 
-    internal static string NameOf(Relation relation) => relation switch
-    {
-        Relation.Registered => "在册",
-        Relation.TemporaryLetter => "非在册（介绍信）",
-        Relation.ActivityCard => "非在册（活动证）",
-        Relation.Pocket => "非在册（口袋党员）",
-        _ => "非在册（不明）",
-    };
 
     private static string NameOf(Presence presence) => presence switch
     {

@@ -1,4 +1,5 @@
 using Grains.Gatherings;
+using Grains.Organisation;
 using Web.Organisation;
 
 namespace Web.Gatherings;
@@ -33,7 +34,7 @@ public static class PollTable
         foreach (var ballot in ballots)
         {
             var chosen = string.Join("；", (ballot.Choices ?? []).Order().Select(choice => form.Options[choice]));
-            yield return [ballot.Name.Length > 0 ? ballot.Name : RollTable.Withheld, ballot.Unit, AttendanceTable.NameOf(ballot.Category), AttendanceTable.NameOf(ballot.Relation), chosen];
+            yield return [ballot.Name.Length > 0 ? ballot.Name : RollTable.Withheld, ballot.Unit, RosterWords.Of(ballot.Category), RosterWords.InFull(ballot.Relation), chosen];
         }
     }
 }

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Web.Live;
 
 namespace Web.Gatherings;
 
@@ -65,7 +64,7 @@ public sealed record HallVote(string Title, VoteState State, VoteMethod Method, 
 public sealed record HallCandidate(string Name, int? Ayes, bool Elected);
 
 /// <summary>Builds the picture for the wall from records of its own, so that a field added to the room never reaches it by accident.</summary>
-public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQueries log, VoteQueries votes, HallScreens screens, HallCodes codes, TimeProvider clock) : IFeature
+public sealed class HallReader(ILiveRooms rooms, IGrainFactory grains, LogQueries log, VoteQueries votes, HallScreens screens, HallCodes codes, TimeProvider clock) : IFeature
 {
     /// <param name="officer">Null for a paired screen.</param>
     public async Task<HallView> Read(GatheringSummary meeting, string? officer)
@@ -73,7 +72,7 @@ public sealed class HallReader(RelayDirectory relays, IGrainFactory grains, LogQ
         var (charter, terms) = (meeting.Charter, meeting.Terms);
         var isOpen = terms.State == GatheringState.Open;
         var counts = isOpen ? (await grains.GetGrain<IGatheringGrain>(charter.Id).Roster(0, 1, null)).Counts : meeting.Counts();
-        var speaker = isOpen && await relays.Open(charter.Id) is { } relay ? relay.Room.Snapshot().Snapshot.State.Floor.Speaker : null;
+        var speaker = isOpen && await rooms.Read(charter.Id) is { } live ? live.State.Floor.Speaker : null;
         var (poll, vote) = await Question(meeting);
         return new HallView(
             charter.Id, charter.NodeName, charter.Type, charter.Topic, terms.State, charter.OpensAt, terms.ClosesAt, clock.GetUtcNow(),

@@ -1,5 +1,4 @@
 using Grains.Gatherings;
-using Grains.Registry;
 using Web.Organisation;
 
 namespace Web.Gatherings;
@@ -35,7 +34,7 @@ public sealed record MinutesName(string Name, Capacity Capacity, Presence Presen
 /// <summary>Makes the members' and the officers' copy of the minutes.</summary>
 public sealed class MinutesReader(
     MinutesService minutes, PublishedDecisions published, MeetingPapers papers, LogQueries log, VoteQueries votes,
-    WithheldNames names, OpenDisputes disputes, NotJoinedQueries notJoined, MinutesTalk talks) : IFeature
+    WithheldNames names, IAttendanceDisputes disputes, NotJoinedQueries notJoined, MinutesTalk talks) : IFeature
 {
     public static bool NamesAbsent(Entrance entrance) => RosterScope.AskRoster(entrance.Gathering.Charter, entrance.Actor) is null;
 

@@ -5,7 +5,6 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Web.Core;
-using Web.Live;
 using Web.Organisation;
 
 namespace Web.Gatherings;
@@ -54,17 +53,17 @@ public sealed record GuestLine(long Seq, DateTimeOffset At, string Name, string 
 }
 
 /// <summary>A guest of the gathering in the route, known by a cookie. Null for anybody else.</summary>
-public sealed record GuestCaller(string Gathering, Actor Actor, RelayDirectory Rooms)
+public sealed record GuestCaller(string Gathering, Actor Actor, ILiveRooms Rooms)
 {
     public const string Cookie = "hub-guest";
 
-    public Task<RoomAnswer> Submit(Func<Actor, RoomCommand> command) => Rooms.Gate(Gathering).Submit(command(Actor));
+    public Task<RoomAnswer> Submit(Func<Actor, RoomCommand> command) => Rooms.Submit(Gathering, command(Actor));
 
     public static async ValueTask<GuestCaller?> BindAsync(HttpContext context)
     {
         var (id, services) = ((string)context.Request.RouteValues["id"]!, context.RequestServices);
         return await services.GetRequiredService<Guests>().Find(id, context.Request.Cookies[Cookie]) is { } guest
-            ? new GuestCaller(id, guest, services.GetRequiredService<RelayDirectory>())
+            ? new GuestCaller(id, guest, services.GetRequiredService<ILiveRooms>())
             : null;
     }
 }
@@ -91,7 +90,7 @@ public sealed class GuestRoutes : IRoutes
         _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
     };
 
-    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, HallCodes hall, RelayDirectory rooms)
+    private static async Task<Answer> Enter(string id, GuestEntry asked, HttpContext context, Guests guests, HallCodes hall, ILiveRooms rooms)
     {
         if (asked.Code is not { } code || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context))))
         {
@@ -104,7 +103,7 @@ public sealed class GuestRoutes : IRoutes
             return Rulebook.GuestName;
         }
 
-        if ((await rooms.Gate(id).Submit(new AdmitGuest(guest))).Refusal is { } refusal)
+        if ((await rooms.Submit(id, new AdmitGuest(guest))).Refusal is { } refusal)
         {
             // A room that isn't open hides from people it doesn't know, but this one has shown an invitation.
             return refusal.Rule == Rulebook.NotFound.Rule ? Rulebook.NotOpen : refusal;
@@ -130,12 +129,11 @@ public sealed class GuestRoutes : IRoutes
         }
 
         var here = await guest.Submit(static by => new GuestHere(by));
-        if (here.Entrance is not { } seat || await guest.Rooms.Open(guest.Gathering) is not { Room: { Charter: { } charter } room })
+        if (here.Entrance is not { } seat || await guest.Rooms.Read(guest.Gathering) is not var (charter, state))
         {
             return here.Refusal ?? Rulebook.NotOpen;
         }
 
-        var state = room.State();
         return new GuestView(state.Head, state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat));
     }
 

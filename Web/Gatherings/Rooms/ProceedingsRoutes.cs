@@ -1,12 +1,9 @@
 using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Study;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Gatherings;
 
@@ -39,13 +36,13 @@ public sealed class ProceedingsRoutes : IRoutes
         api.MapPost("/gatherings/{id}/chair", Chair);
         api.MapPost("/gatherings/{id}/recorder", Recorder);
         api.MapPost("/gatherings/{id}/gists", Gist);
-        api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, RelayDirectory rooms) =>
+        api.MapPost("/gatherings/{id}/current-item", (ItemRequest asked, Entrance? entrance, ILiveRooms rooms) =>
             Submit(entrance, rooms, by => new GoToItem(by, asked.Item)));
-        api.MapPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, RelayDirectory rooms) =>
+        api.MapPost("/gatherings/{id}/on-site", (OnSiteRequest asked, Entrance? entrance, ILiveRooms rooms) =>
             Submit(entrance, rooms, by => new MarkOnSite(by, asked.Member ?? "", asked.On)));
     }
 
-    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, DutyProofs proofs)
+    private static async Task<Answer<ChairingView>> Chairing(Entrance? entrance, Summoning summoning, IMeetingDuties proofs)
     {
         if (entrance is not { Officer: true, Gathering: { Charter: var charter, Terms: var terms } })
         {
@@ -65,7 +62,7 @@ public sealed class ProceedingsRoutes : IRoutes
         : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor) ? Answers.Ok(await proceedings.Gists(entrance.Id))
         : Rulebook.RecorderOnly;
 
-    private static async Task<Answer> Gist(GistRequest asked, Entrance? entrance, RelayDirectory rooms, IGrainFactory grains)
+    private static async Task<Answer> Gist(GistRequest asked, Entrance? entrance, ILiveRooms rooms, IGrainFactory grains)
     {
         var answer = await Submit(entrance, rooms, by => new WriteGist(by, asked.Item, asked.Text ?? ""));
         if (answer.Refused is null && entrance is { Gathering: { Charter: var charter, Terms.Proceedings: var proceedings } })
@@ -80,7 +77,7 @@ public sealed class ProceedingsRoutes : IRoutes
         return answer;
     }
 
-    private static async Task<Answer> Agenda(AgendaRequest asked, Entrance? entrance, ProceedingsChecks checks, RelayDirectory rooms)
+    private static async Task<Answer> Agenda(AgendaRequest asked, Entrance? entrance, ProceedingsChecks checks, ILiveRooms rooms)
     {
         if (entrance is not { Officer: true })
         {
@@ -92,12 +89,12 @@ public sealed class ProceedingsRoutes : IRoutes
             : Rulebook.AgendaStudy;
     }
 
-    private static async Task<Answer> Chair(PersonRequest asked, Entrance? entrance, IOrganisationStore organisation, RelayDirectory rooms) =>
+    private static async Task<Answer> Chair(PersonRequest asked, Entrance? entrance, IOrganisationStore organisation, ILiveRooms rooms) =>
         entrance is not { Officer: true } ? NoOfficer(entrance)
         : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair ? await Submit(entrance, rooms, by => new PassChair(by, chair))
         : Rulebook.ChairNamed;
 
-    private static async Task<Answer> Recorder(PersonRequest asked, Entrance? entrance, ProceedingsChecks checks, RelayDirectory rooms)
+    private static async Task<Answer> Recorder(PersonRequest asked, Entrance? entrance, ProceedingsChecks checks, ILiveRooms rooms)
     {
         if (entrance is not { Officer: true })
         {
@@ -110,12 +107,12 @@ public sealed class ProceedingsRoutes : IRoutes
 
     private static Refusal NoOfficer(Entrance? entrance) => entrance is null ? Rulebook.NotFound : Rulebook.OfficerOnly;
 
-    private static async Task<Answer> Submit(Entrance? entrance, RelayDirectory rooms, Func<Actor, RoomCommand> command) =>
-        entrance is null ? Rulebook.NotFound : Answers.Done((await rooms.Gate(entrance.Id).Submit(command(entrance.Actor))).Refusal);
+    private static async Task<Answer> Submit(Entrance? entrance, ILiveRooms rooms, Func<Actor, RoomCommand> command) =>
+        entrance is null ? Rulebook.NotFound : Answers.Done((await rooms.Submit(entrance.Id, command(entrance.Actor))).Refusal);
 }
 
 /// <summary>The checks of an agenda and a 记录人 that need the database, which a room doesn't read while it decides.</summary>
-public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, Readership readers) : IFeature
+public sealed class ProceedingsChecks(IOrganisationStore organisation, Summoning summoning, IStudyMaterial readers) : IFeature
 {
     /// <summary>Null unless the person belongs to the organisation or is invited.</summary>
     public async Task<NamedPerson?> Recorder(GatheringCharter charter, string? member) =>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Grains.Organisation;
 using Storage.Queries;
+using Web.Core;
 
 namespace Web.Live;
 
@@ -9,7 +10,7 @@ namespace Web.Live;
 /// member's connections, those of many who come at once together; a term of office that ends ends the belief too. When
 /// the database is away, a standing read before goes on; without one the call fails.
 /// </summary>
-public sealed class ActorReader(IOrganisationStore store, LiveOptions options, TimeProvider time)
+public sealed class ActorReader(IOrganisationStore store, LiveOptions options, TimeProvider time) : IRecentActors
 {
     private readonly ConcurrentDictionary<string, Held> _held = new(StringComparer.Ordinal);
     private readonly GatheredReads<Actor> _reads = new(members => store.Actors(members, CancellationToken.None));

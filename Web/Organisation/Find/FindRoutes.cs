@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Grains.Organisation;
-using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -43,7 +42,7 @@ public sealed class FindRoutes : IRoutes
     }
 
     private static async Task<Answer<FoundPageView>> Find(
-        Acting by, FindQueries find, Readership readers, string? kind, string? q, string? region, string? after, CancellationToken cancellation)
+        Acting by, FindQueries find, IInterests readers, string? kind, string? q, string? region, string? after, CancellationToken cancellation)
     {
         var (place, last) = (region ?? "", LastOf(after));
         if (place.Length > RegionMost || !place.All(char.IsAsciiDigit) || (last is null && !string.IsNullOrEmpty(after)))

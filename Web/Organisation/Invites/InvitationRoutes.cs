@@ -20,13 +20,13 @@ public sealed class InvitationRoutes : IRoutes
     }
 
     private static async Task<Answer<JoiningView>> Joining(
-        string id, Acting by, HttpRequest request, NodeDoor door, InvitationQueries queries, ClaimDesk claims, OwnAddress address,
+        string id, Acting by, HttpRequest request, NodeDoor door, InvitationQueries queries, ClaimDesk claims, IPhoneReach reach, OwnAddress address,
         TimeProvider clock, CancellationToken cancellation)
     {
         var (refusal, node) = await OpenAsync(door, id, by, cancellation);
         return node is null ? refusal! : new JoiningView(
             await queries.Of(node, cancellation), await claims.Waiting(by, node.Path, clock.Now()),
-            await queries.HasGathered(node, cancellation), queries.ReachesClosedPhones, address.For(request));
+            await queries.HasGathered(node, cancellation), reach.ReachesClosedPhones, address.For(request));
     }
 
     private static async Task<Answer<InviteesView>> Invitees(

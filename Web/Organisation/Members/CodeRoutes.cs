@@ -1,5 +1,4 @@
 using Grains.Organisation;
-using Grains.Registry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -14,7 +13,7 @@ public sealed class CodeRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api) => api.MapPost("/members/{id}/code", Give);
 
     private static async Task<Answer<CodeView>> Give(
-        string id, Acting by, IOrganisationStore organisation, Letters letters, SessionEnds ends, CancellationToken cancellation)
+        string id, Acting by, IOrganisationStore organisation, INewcomers newcomers, SessionEnds ends, CancellationToken cancellation)
     {
         if (await organisation.Actor(id, cancellation) is not { } member)
         {
@@ -28,7 +27,7 @@ public sealed class CodeRoutes : IRoutes
 
         var code = InitialCode.Create();
         await ends.ResetAsync(member.Member, InitialCode.Hash(code), by.Actor.Member);
-        return Answers.Ok(new CodeView(code, await letters.NewNumber(id)));
+        return Answers.Ok(new CodeView(code, await newcomers.NewNumber(id)));
     }
 }
 

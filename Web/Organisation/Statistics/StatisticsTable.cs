@@ -1,15 +1,13 @@
 using System.Globalization;
 using Grains.Organisation;
-using Grains.Supervision;
 using Microsoft.AspNetCore.Http;
 using Web.Core;
-using Web.Gatherings;
 
 namespace Web.Organisation;
 
 /// <summary>Figures as rows of text and whole numbers, the same for every format: who they are of, when, what they mean.</summary>
 public sealed class StatisticsTable(
-    StatisticsDoor door, StatisticsService statistics, CoverageService targets, Looks looks, HubCalendar calendar) : IFeature
+    StatisticsDoor door, StatisticsService statistics, IEnumerable<IStatisticsSection> sections, Looks looks, HubCalendar calendar) : IFeature
 {
     private const string Sheet = "组织统计";
 
@@ -37,15 +35,17 @@ public sealed class StatisticsTable(
         }
 
         if (await statistics.Figures(place.Actor, place.Node, asked, place.Names, cancellation) is not { } figures
-            || await statistics.Coverage(place.Node, cancellation) is not { } coverage
-            || await targets.Targets(place.Actor, place.Node, cancellation) is not { } aims)
+            || await statistics.Coverage(place.Node, cancellation) is not { } coverage)
         {
             return Answers.Refused(Rulebook.NotFound);
         }
 
-        var rows = asked == Line.Territorial
-            ? Rows(figures, coverage).Concat(Rows(aims)).Concat(Rows(await targets.Demonstrations(place.Actor, place.Node, cancellation)))
-            : Rows(figures, coverage: null);
+        var rows = Rows(figures, asked == Line.Territorial ? coverage : null);
+        foreach (var section in asked == Line.Territorial ? sections : [])
+        {
+            rows = rows.Concat(await section.Rows(place, cancellation));
+        }
+
         // A node has some hundred children at most: the file is small.
         var stream = new MemoryStream();
         if (file.Ending == "csv")
@@ -78,7 +78,7 @@ public sealed class StatisticsTable(
         yield return ["类别", "组织关系", "本级", "含下级"];
         foreach (var cell in view.Cells)
         {
-            yield return [AttendanceTable.NameOf(cell.Category), AttendanceTable.NameOf(cell.Relation), cell.Own, cell.Subtree];
+            yield return [RosterWords.Of(cell.Category), RosterWords.InFull(cell.Relation), cell.Own, cell.Subtree];
         }
 
         yield return ["党员合计", "", view.OwnMembers, view.Totals.Members];
@@ -113,47 +113,6 @@ public sealed class StatisticsTable(
         }
     }
 
-    /// <summary>Targets with both figures at the beginning and now.</summary>
-    private IEnumerable<object[]> Rows(CoverageTargets targets)
-    {
-        yield return [];
-        yield return ["覆盖目标", "起", "止", "目标", "起点分子", "起点分母", "起点", "现分子", "现分母", "现值", "还差", "状态", "截至", "依据"];
-        foreach (var it in targets.Targets)
-        {
-            yield return
-            [
-                Definitions.All.First(definition => definition.Id == it.Measure).Zh, $"{it.Since:yyyy-MM-dd}", $"{it.Until:yyyy-MM-dd}", Percent(it.Goal), it.Base.Numerator,
-                it.Base.Denominator, Percent(it.Base.Tenths), it.Now.Numerator, it.Now.Denominator, Percent(it.Now.Tenths),
-                it.Remaining, NameOf(it.State), Moment(it.NowAt), it.Source,
-            ];
-        }
-    }
-
-    /// <summary>Demonstration units that run, since when and until when.</summary>
-    private IEnumerable<object[]> Rows(DemonstrationList units)
-    {
-        yield return [];
-        yield return ["示范单位", "示范称号", "自", "至", "复核", "依据"];
-        foreach (var it in units.Units)
-        {
-            yield return [it.NodeName, it.Title, Moment(it.Since), Moment(it.Until), it.ReviewedAt is { } at ? Moment(at) : "", it.Reason];
-        }
-
-        yield return ["示范单位合计", units.Total];
-    }
-
-    private string Moment(long ms) =>
-        DateTimeOffset.FromUnixTimeMilliseconds(ms).ToOffset(calendar.Offset).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-
-    private static string NameOf(CoverageState state) => state switch
-    {
-        CoverageState.Reached => "已完成",
-        CoverageState.OnTrack => "进度正常",
-        CoverageState.Behind => "进度滞后",
-        CoverageState.Missed => "到期未完成",
-        _ => "已撤销",
-    };
-
-    private static string Percent(int? tenths) =>
+    internal static string Percent(int? tenths) =>
         tenths is { } known ? string.Create(CultureInfo.InvariantCulture, $"{known / 10}.{known % 10}%") : "";
 }

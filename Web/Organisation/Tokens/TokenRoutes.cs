@@ -13,7 +13,7 @@ public sealed class TokenRoutes : IRoutes
     public void Map(IEndpointRouteBuilder api)
     {
         api.MapGet("/me/tokens", static async (Acting by, ApiTokens tokens, CalendarAddresses calendars, CancellationToken cancellation) => Answers.Ok(new TokensView(
-            [.. await tokens.Of(by, cancellation)], [.. (await tokens.BotChats(by, cancellation)).Select(static it => new BotChat(it.Node, it.Name))],
+            [.. await tokens.Of(by, cancellation)], [.. await tokens.BotChats(by, cancellation)],
             await calendars.Since(by.Actor.Member, cancellation))));
         api.MapPost("/me/tokens", static async (NewToken asked, Acting by, ApiTokens tokens) => Answers.Either(await tokens.Add(by, asked)));
         api.MapDelete("/me/tokens/{id}", static async (string id, Acting by, ApiTokens tokens) => Answers.Done(await tokens.Revoke(by, id)));
@@ -30,6 +30,3 @@ public sealed class TokenRoutes : IRoutes
 /// <param name="Chats">Those that the member may give a bot.</param>
 /// <param name="Calendar">Since when the member has a calendar address.</param>
 public sealed record TokensView(ApiToken[] Tokens, BotChat[] Chats, DateTimeOffset? Calendar);
-
-/// <summary>A node with a chat. The chat's id is <c>chat-</c> and the node's.</summary>
-public sealed record BotChat(string Node, string Name);

@@ -83,7 +83,7 @@ public sealed class TransferRoutes : IRoutes
         : await looks.NoteAsync(by.Actor.Member, TransferActions.MembersLook, id, "") is { } refusal ? refusal
         : new MovedView(await transfers.Names(id, cancellation));
 
-    private static async Task<Answer<TransferPageView>> Paper([AsParameters] CaseCall on, PutPaper asked, PictureGate pictures) =>
+    private static async Task<Answer<TransferPageView>> Paper([AsParameters] CaseCall on, PutPaper asked, TransferMedia pictures) =>
         asked.Slot is null || !Shape.Id(asked.Media) ? Rulebook.Invalid
         : await pictures.PaperAsync(on.Id, on.By.Actor.Member, asked.Media, on.Cancellation) is { } picture ? await on.Do(asked with { Sha256 = picture.Sha256 })
         : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound : Rulebook.TransferPaper;

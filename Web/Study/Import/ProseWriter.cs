@@ -11,6 +11,9 @@ internal readonly record struct RunStyle(bool Strong = false, string? Link = nul
 /// <summary>Collects what a reader finds in a document as the lines of an item's text (docs/adr/0017).</summary>
 internal sealed partial class ProseWriter
 {
+
+    internal static readonly PictureSize InItem = new(1_080, 4_000, StudyPictures.MaxBytes);
+
     /// <summary>Readers recurse, so they refuse documents that nest deeper.</summary>
     public const int MaxDepth = 100;
     public const int MaxColumns = 63;
@@ -165,7 +168,7 @@ internal sealed partial class ProseWriter
             throw new ImportRefusedException(Rulebook.StudyImportLength);
         }
 
-        if (bytes is null || SmallPicture.From(bytes) is not { } picture)
+        if (bytes is null || SmallPicture.From(bytes, InItem) is not { } picture)
         {
             Drop(Dropped.UnreadablePictures);
         }

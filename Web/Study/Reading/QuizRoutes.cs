@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Study;
 
@@ -15,9 +14,9 @@ public sealed class QuizRoutes : IRoutes
     {
         api.MapGet("/study/quiz/mistakes", async Task<Answer<QuizMistakes>> (Acting by, Quiz quiz, CancellationToken cancellation) =>
             new QuizMistakes(await quiz.Mistakes(by, cancellation)));
-        api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, HttpContext context, ActorReader actors, Quiz quiz, CancellationToken cancellation) =>
+        api.MapPost("/study/quiz", async Task<Answer<QuizView>> (OpenQuiz asked, HttpContext context, IRecentActors actors, Quiz quiz, CancellationToken cancellation) =>
             await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Open(by, asked, cancellation)));
-        api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, HttpContext context, ActorReader actors, Quiz quiz, CancellationToken cancellation) =>
+        api.MapPost("/study/quiz/answer", async Task<Answer<QuizView>> (AnswerQuiz asked, HttpContext context, IRecentActors actors, Quiz quiz, CancellationToken cancellation) =>
             await actors.Of(context.User.Member()) is not { } by ? Rulebook.NotFound : Shown(await quiz.Answer(by, asked, cancellation)));
     }
 

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Web.Core;
-using Web.Live;
 
 namespace Web.Study;
 
@@ -13,12 +12,12 @@ public sealed class StudyRoutes : IRoutes
 {
     public void Map(IEndpointRouteBuilder api)
     {
-        api.MapGet("/study", async Task<Answer<StudyWeek>> (HttpContext context, ActorReader actors, Readership readers, DateOnly? week, CancellationToken cancellation) =>
+        api.MapGet("/study", async Task<Answer<StudyWeek>> (HttpContext context, IRecentActors actors, Readership readers, DateOnly? week, CancellationToken cancellation) =>
             StudyRules.AskWeek(week) is { } refusal ? refusal
             : await actors.Of(context.User.Member()) is { } by ? await readers.Week(by, week, cancellation) : Rulebook.NotFound);
-        api.MapGet("/study/items/{id}", async Task<Answer<StudyPage>> (string id, HttpContext context, ActorReader actors, Readership readers, CancellationToken cancellation) =>
+        api.MapGet("/study/items/{id}", async Task<Answer<StudyPage>> (string id, HttpContext context, IRecentActors actors, Readership readers, CancellationToken cancellation) =>
             await actors.Of(context.User.Member()) is { } by && await readers.Item(by, id, cancellation) is { } page ? page : Rulebook.NotFound);
-        api.MapPost("/study/items/{id}/read", async Task<Answer> (string id, ReadItem asked, HttpContext context, ActorReader actors, Readership readers) =>
+        api.MapPost("/study/items/{id}/read", async Task<Answer> (string id, ReadItem asked, HttpContext context, IRecentActors actors, Readership readers) =>
             await actors.Of(context.User.Member()) is { } by ? Answers.Done(await readers.Read(by, id, asked)) : Rulebook.NotFound);
         api.MapGet("/study/studios/{id}", async Task<Answer<StudioPage>> (string id, Acting by, Readership readers, StudyService study, CancellationToken cancellation) =>
             await readers.Studio(by, await study.Studio(id, cancellation), cancellation) is { } page ? page : Rulebook.NotFound);

@@ -1,21 +1,11 @@
-using Grains.Gatherings;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
 
-namespace Grains.Core;
-
-/// <summary>Data of one kind that is older than its retention rule, and waits for a confirmation.</summary>
-/// <param name="Count">Files, times of coming and going, or messages.</param>
-/// <param name="Due">How many of them have expired, and go once it is confirmed.</param>
-public sealed record HeldData(DataKind Kind, Kept Kept, long Count, long Due);
-
-/// <summary>Lets a rule apply to the data that is older than it.</summary>
-/// <param name="Count">The amount that was shown.</param>
-public sealed record ConfirmRetention(DataKind Kind, long Count);
+namespace Grains.Gatherings;
 
 /// <summary>A retention rule touches data from before its time only after somebody has seen the amounts and confirmed.</summary>
-public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch
+public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRetentionHolds
 {
     /// <summary>The migration that brought the rules.</summary>
     private const int RulesSince = 76;

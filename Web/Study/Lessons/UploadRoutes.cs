@@ -4,8 +4,9 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using Storage;
+using Web.Core;
 
-namespace Web.Core;
+namespace Web.Study;
 
 /// <summary>The resumable upload of a lesson's recording. It has the lesson's id, and only its sender can see it.</summary>
 [Tags("Media")]

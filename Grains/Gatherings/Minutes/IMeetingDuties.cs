@@ -1,0 +1,35 @@
+using Storage.Journal;
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Which duties of organisational life a meeting serves.</summary>
+public interface IMeetingDuties
+{
+    Task<DutyProof> Of(Actor by, GatheringCharter charter);
+
+    /// <summary>Checks the kind and the duties that the signer of the minutes chose.</summary>
+    Task<(Refusal? Refusal, ServedDuties? Served)> Confirm(Actor by, GatheringCharter charter, GatheringType? kind, string[]? duties);
+
+    /// <summary>Within how many days minutes are to be signed, by the policy of that day.</summary>
+    Task<int> SignDays(DateOnly day, CancellationToken cancellation);
+}
+
+/// <summary>Which duties a gathering that is over can serve, and what it lacks.</summary>
+/// <param name="GroupStudy">It is 集中学习.</param>
+/// <param name="ForBranches">It is held above the branches or by a club, so each branch's own people decide whether it counts there.</param>
+/// <param name="Kinds">The kinds that an amendment can give it.</param>
+public sealed record DutyProof(
+    DutyClaim[] Duties, bool GroupStudy, bool IsSigned, bool LongEnough, bool EnoughPresent, int ShortestMinutes, bool ForBranches, GatheringType[] Kinds);
+
+/// <summary>A duty that a gathering can serve.</summary>
+/// <param name="Chosen">The signer confirmed it; until then, the agenda proposes it.</param>
+/// <param name="Proves">The gathering meets what this duty asks, for at least one organisation.</param>
+public sealed record DutyClaim(string Id, string Zh, string En, bool Chosen, bool Proves);
+
+/// <summary>What a signature says that the gathering was.</summary>
+[GenerateSerializer, Immutable, Alias("served-duties")]
+public sealed record ServedDuties([property: Id(0)] GatheringType Kind, [property: Id(1)] string[] Duties) : IRoomFact
+{
+    RowWrite IRoomFact.Row(string gathering) => Sql.Must($"update gathering set type = {Kind}, duties = {string.Join(' ', Duties)} where id = {gathering}");
+}

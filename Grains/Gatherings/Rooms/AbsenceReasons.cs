@@ -1,0 +1,30 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Why a member asked for leave.</summary>
+public sealed class AbsenceReasons(HubDatabase database, IGrainFactory grains) : IFeature, ISensitiveData
+{
+    public Sensitive Field => Sensitive.Absence;
+
+    public Sql Count(string member) => $"select count(*) from excuse where {Reasons(member)}";
+
+    public async Task<Changes> Forget(Actor by) =>
+        await ForgetInRooms(by) ?? new Changes().May($"update excuse set reason = {Excuse.NoReason} where {Reasons(by.Member)}");
+
+    /// <summary>An open room has the reason in its memory, too.</summary>
+    private async Task<Refusal?> ForgetInRooms(Actor by)
+    {
+        foreach (var open in await database.Query<string>($"select gathering from excuse join gathering g on g.id = gathering where {Reasons(by.Member)} and g.state = 'Open'"))
+        {
+            if ((await grains.GetGrain<IGatheringGrain>(open).Submit("", [new ExcuseMember(by, by.Member, Excuse.NoReason)]))[0].Refusal is { Status: >= 500 } refusal)
+            {
+                return refusal;
+            }
+        }
+
+        return null;
+    }
+
+    private static Sql Reasons(string member) => $"member = {member} and reason <> {Excuse.NoReason}";
+}

@@ -1,0 +1,14 @@
+namespace Grains.Gatherings;
+
+/// <summary>Disputes about attendance. A disputed mark is shown with 「有异议」.</summary>
+public interface IAttendanceDisputes
+{
+    /// <summary>The members whose dispute is still open.</summary>
+    Task<HashSet<string>> OfMeeting(string gathering);
+
+    /// <summary>The original marks of the members whose dispute was upheld.</summary>
+    Task<Dictionary<string, MeetingMark>> FirstMarks(string gathering);
+
+    /// <summary>The meetings about which the member has an open dispute.</summary>
+    Task<IReadOnlyList<string>> MeetingsOf(string member);
+}

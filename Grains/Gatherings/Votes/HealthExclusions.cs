@@ -1,0 +1,16 @@
+using Storage;
+
+namespace Grains.Gatherings;
+
+/// <summary>Exclusions from a vote's base for reasons of health.</summary>
+public sealed class HealthExclusions : IFeature, ISensitiveData
+{
+    public Sensitive Field => Sensitive.Health;
+
+    public Sql Count(string member) => $"select count(*) from exclusion where {Exclusions(member)}";
+
+    public Task<Changes> Forget(Actor by) =>
+        Task.FromResult(new Changes().May($"delete from exclusion where {Exclusions(by.Member)}"));
+
+    private static Sql Exclusions(string member) => $"member = {member} and ground in ({ExclusionGround.Incapacitated}, {ExclusionGround.Bedridden})";
+}

@@ -1,0 +1,7 @@
+namespace Grains.Organisation;
+
+/// <summary>A member's topics, as words that the names of groups may contain.</summary>
+public interface IInterests
+{
+    Task<string[]> Interests(Actor by, CancellationToken cancellation = default);
+}

@@ -1,0 +1,16 @@
+using Storage;
+
+namespace Grains.Registry;
+
+/// <summary>The papers of a member's transfers.</summary>
+public sealed class TransferDossiers : IFeature, ISensitiveData
+{
+    public Sensitive Field => Sensitive.Documents;
+
+    public Sql Count(string member) => $"select count(*) from transfer_paper where {Dossiers(member)}";
+
+    public Task<Changes> Forget(Actor by) =>
+        Task.FromResult(new Changes().May($"delete from media where {Dossiers(by.Member)}").May($"delete from transfer_paper where {Dossiers(by.Member)}"));
+
+    private static Sql Dossiers(string member) => $"transfer in (select id from transfer where member = {member})";
+}

@@ -1,0 +1,42 @@
+using Grains.Cases;
+using Grains.Organisation;
+using Web.Core;
+
+namespace Web.Cases;
+
+/// <summary>Pictures in consultations, for their parties.</summary>
+public sealed class ConsultationMedia(ConsultationQueries consultations, IOrganisationStore organisation, MediaStore media, TimeProvider clock) : IFeature, IMediaOwner
+{
+    public bool Owns(MediaPlace place) => place.Consultation is not null;
+
+    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation)
+    {
+        if (!Shape.Id(place.Id) || !place.Id.StartsWith("q-", StringComparison.Ordinal))
+        {
+            return Rulebook.NotFound;
+        }
+
+        if (place.Draft && await consultations.Find(place.Id, cancellation) is null)
+        {
+            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null ? Rulebook.ConsultationNoDesk : null;
+        }
+
+        return await IsPartyAsync(place.Id, member, cancellation) ? null : Rulebook.NotFound;
+    }
+
+    public Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
+        IsPartyAsync(row.Consultation!, member, cancellation);
+
+    /// <summary>Null: the picture is the member's own, uploaded for this consultation, and of the size it claims.</summary>
+    public async Task<Refusal?> AskConsultAsync(string consultation, string member, PictureRef picture, CancellationToken cancellation) =>
+        await media.FindAsync(picture.Media, cancellation) is { Purpose: MediaPurpose.Original } row
+        && row.Owner == member
+        && row.Consultation == consultation
+        && row.Width == picture.Width
+        && row.Height == picture.Height
+            ? null
+            : Rulebook.PostPicture;
+
+    private async Task<bool> IsPartyAsync(string consultation, string member, CancellationToken cancellation) =>
+        await organisation.Actor(member, cancellation) is { } actor && await consultations.Open(actor, consultation, cancellation) is not null;
+}

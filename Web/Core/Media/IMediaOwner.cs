@@ -1,0 +1,26 @@
+namespace Web.Core;
+
+/// <summary>A feature that takes uploads. It decides who may add one and who may see it.</summary>
+public interface IMediaOwner
+{
+    /// <summary>Whether a request may be as large as a video.</summary>
+    bool TakesVideo => false;
+
+    /// <summary>Each place has one owner.</summary>
+    bool Owns(MediaPlace place);
+
+    /// <summary>Null if the member may upload there now.</summary>
+    Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation);
+
+    Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation);
+
+    /// <summary>Called before an upload is sent to the member.</summary>
+    Task ServedAsync(MediaRow row, string member) => Task.CompletedTask;
+}
+
+/// <summary>Where an upload belongs. One of the three ids is set.</summary>
+/// <param name="Draft">The place is about to be created, and its first message needs the upload before that.</param>
+public sealed record MediaPlace(string? Gathering, string? Consultation, string? Transfer, bool Draft = false)
+{
+    public string Id => Gathering ?? Consultation ?? Transfer ?? "";
+}

@@ -1,0 +1,13 @@
+using Grains.Gatherings;
+
+namespace Web.Gatherings;
+
+/// <summary>The rooms as this web node relays them.</summary>
+public interface ILiveRooms
+{
+    /// <summary>Hands a command to the room, in order with those of live connections.</summary>
+    Task<RoomAnswer> Submit(string gathering, RoomCommand command);
+
+    /// <summary>Null if the room is not live.</summary>
+    Task<(GatheringCharter Charter, RoomState State)?> Read(string gathering);
+}

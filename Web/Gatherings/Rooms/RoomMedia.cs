@@ -1,0 +1,32 @@
+using Grains.Gatherings;
+using Web.Core;
+
+namespace Web.Gatherings;
+
+/// <summary>Pictures and recordings in gatherings.</summary>
+public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs logs, CatchUps catchUps) : IFeature, IMediaOwner
+{
+    public bool TakesVideo => true;
+
+    public bool Owns(MediaPlace place) => place.Gathering is { } id && !Chat.Is(id) && !Threads.IsStudyItem(id);
+
+    public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
+        await door.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
+        : entrance.Gathering.Terms.State != GatheringState.Open ? Rulebook.NotOpen
+        : await log.IsMuted(place.Id, member, cancellation) ? Rulebook.PostMuted
+        : null;
+
+    // What is hidden is shown only to those who may judge it.
+    public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
+        await door.Open(row.Gathering!, member, cancellation) is { } entrance
+        && await logs.Ask(entrance.Id, member) is null
+        && (entrance.Officer || !await log.IsHidden(entrance.Id, row.Owner, row.Id, cancellation));
+
+    public async Task ServedAsync(MediaRow row, string member)
+    {
+        if (row.Purpose is MediaPurpose.Voice or MediaPurpose.Video)
+        {
+            await catchUps.Opened(row.Gathering!, member, row.Id);
+        }
+    }
+}
