@@ -1,4 +1,5 @@
 using Grains.Dues;
+using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Registry;
 using Grains.Study;

@@ -65,7 +65,7 @@ public abstract partial class CaseSuite
     [Fact]
     public async Task A_queued_line_of_any_kind_lapses_without_its_reason()
     {
-        foreach (var kind in Reasons.Kinds)
+        foreach (var kind in Get<Reasons>().Kinds)
         {
             await hub.Database.Execute(new Word(_member.Member, Urgency.Soon, Now, kind).Line);
             Assert.Equal(0, await hub.StandingAsync(_member.Member, kind));

@@ -1,6 +1,5 @@
 using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Study;
 
 namespace Grains.Tests.Cases;
@@ -44,7 +43,7 @@ public abstract partial class CaseSuite
         Assert.Null(await JudgeAsync(id, new Hide(_secretary, 1, "与支部无关")));
         Assert.Empty((await Topics.List(_deputy, null)).Items);
         Assert.Equal("", (await Topics.One(_member, id))!.Title);
-        Assert.Single(await Get<NoticeQueries>().Hidden(_member.Member, Now.AddDays(-1), default));
+        Assert.Single(await Get<ModerationNoticeSource>().Hidden(_member.Member, Now.AddDays(-1), default));
 
         Assert.Null(await JudgeAsync(id, new Appeal(_member, 1, "就是支部的事")));
         Assert.Equal(Rulebook.AppealSameOfficer, await JudgeAsync(id, new DecideAppeal(_secretary, 1, true, "")));

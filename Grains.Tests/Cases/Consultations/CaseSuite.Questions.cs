@@ -1,7 +1,7 @@
 using Grains.Cases;
 using Grains.Core;
+using Grains.Gatherings;
 using Grains.Notifications;
-using Grains.Organisation;
 using Grains.Services;
 using Grains.Tests.Support;
 
@@ -27,7 +27,7 @@ public abstract partial class CaseSuite
 
         Assert.Equal([_member.Member], await AlertedAsync(id, 10, 17, 20));
         Assert.Equal((false, 1), ((await Questions.Open(_member, id, default))!.HasChosen, await Questions.LateBelow(_above, Now)));
-        Assert.Contains(await Get<NoticeQueries>().Waits(_member.Member, Now, default), it => it.Place == id);
+        Assert.Contains(await Get<WaitingNoticeSource>().Waits(_member.Member, Now, default), it => it.Place == id);
         Assert.Null(await SubmitAsync(id, new ChooseAfterWait(_member, false, null, null)));
         Assert.Empty(await AlertedAsync(id, 10, 20, 9));
         Assert.Empty(await Questions.OfDesk([_committee.Id], _above.Member, closed: false));

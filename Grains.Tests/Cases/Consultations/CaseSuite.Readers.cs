@@ -84,7 +84,7 @@ public abstract partial class CaseSuite
         async Task<(bool, bool, int)> OpensAsync() => (
             await ReadsQuestionAsync(_member, question), await _cases.Open(CaseCaller.Of(_member), filed) is not null,
             await Get<MyDataQueries>().ReadAsync(
-                MyDataQueries.Parts.Single(static it => it.Key == "caseTexts"), _member.Member).CountAsync() - 1);
+                Get<MyDataQueries>().Parts.Single(static it => it.Key == "caseTexts"), _member.Member).CountAsync() - 1);
     }
 
     [Fact]

@@ -291,7 +291,7 @@ public abstract partial class DuesSuite
             return Assert.Single((await _scene.WorklistAsync(Branch.Finance)).Requests).Id;
         }
 
-        ValueTask<int> ExportedBasesAsync() => _scene.Get<MyDataQueries>().ReadAsync(MyDataQueries.Parts.Single(static it => it.Key == "duesBases"), member.Member).Skip(1).CountAsync();
+        ValueTask<int> ExportedBasesAsync() => _scene.Get<MyDataQueries>().ReadAsync(_scene.Get<MyDataQueries>().Parts.Single(static it => it.Key == "duesBases"), member.Member).Skip(1).CountAsync();
     }
 
     [Theory]

@@ -1,7 +1,6 @@
 using Grains.Core;
 using Grains.Elections;
 using Grains.Gatherings;
-using Grains.Notifications;
 using Grains.Tests.Notifications;
 
 namespace Grains.Tests.Elections;
@@ -63,9 +62,9 @@ public abstract partial class ElectionSuite
     {
         await BranchOfAsync(7);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 3, 0, 3)));
-        Assert.Equal(1, await hub.StandingAsync(_members[0].Member, Reasons.Election));
+        Assert.Equal(1, await hub.StandingAsync(_members[0].Member, ElectionNoticeTarget.Kind));
         Assert.Null(await ProposeAsync(0, 1, 2, 3));
-        Assert.Equal(0, await hub.StandingAsync(_members[0].Member, Reasons.Election));
+        Assert.Equal(0, await hub.StandingAsync(_members[0].Member, ElectionNoticeTarget.Kind));
     }
 
     private async Task<bool> IsOpenAfterAsync(int minutes)

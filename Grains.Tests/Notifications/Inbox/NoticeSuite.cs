@@ -17,7 +17,7 @@ public abstract class NoticeSuite(GrainsOverStorage hub) : IAsyncLifetime
 {
     private People _people = null!;
 
-    private NoticeQueries Notices => new(hub.Database);
+    private TermNoticeSource Notices => new(hub.Database);
 
     public async Task InitializeAsync() => _people = await People.SetAsync(hub.Database, hub.Clock);
 

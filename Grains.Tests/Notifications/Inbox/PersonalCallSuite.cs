@@ -1,7 +1,6 @@
 using Grains.Cases;
 using Grains.Core;
 using Grains.Gatherings;
-using Grains.Organisation;
 using Grains.Tests.Core;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
@@ -190,7 +189,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         async Task<Refusal?> MoveAsync(Actor by) => (await room.Submit("n", [new Reschedule(by, opensAt)]))[0].Refusal;
 
         async Task<IEnumerable<Waiting>> WaitsOfAsync() =>
-            (await new NoticeQueries(hub.Database).Waits(_people.Member.Member, hub.Clock.Now(), default)).Where(it => it.Place == charter.Id);
+            (await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(_people.Member.Member, hub.Clock.Now(), default)).Where(it => it.Place == charter.Id);
     }
 
     [Theory]
@@ -272,7 +271,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
     /// <summary>What the member reads of it: where it leads, what it is about, who said it.</summary>
     private async Task<IEnumerable<(string Id, string Title, string? Name)>> WaitsAsync(Actor member) =>
-        (await new NoticeQueries(hub.Database).Waits(member.Member, hub.Clock.Now(), default)).Select(static it => (it.Id, it.Title, it.Name));
+        (await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(member.Member, hub.Clock.Now(), default)).Select(static it => (it.Id, it.Title, it.Name));
 
     private Task<IReadOnlyList<(string Member, string Event, bool Due)>> LinesAsync(string place) => hub.Database.Query<(string, string, bool)>(
         $"select member, event, case when next_at is null then 0 else 1 end as due from inbox where place = {place} order by member, event");

@@ -1,4 +1,5 @@
 using Grains.Core;
+using Grains.Gatherings;
 using Grains.Organisation;
 using Grains.Registry;
 using Grains.Tests.Cases;
@@ -80,7 +81,7 @@ public abstract class TransferSuite(GrainsOverStorage hub)
         Town.Ok(await town.Transfers.Do(officer, id, new ReturnTransfer(town.Request(), "材料不全")));
 
         Assert.Equal(1, await LinesAsync());
-        Assert.Equal([id], (await new NoticeQueries(hub.Database).Waits(member, hub.Clock.Now(), default)).Select(static it => it.Id));
+        Assert.Equal([id], (await hub.Services.GetRequiredService<WaitingNoticeSource>().Waits(member, hub.Clock.Now(), default)).Select(static it => it.Id));
 
         Task<long> LinesAsync() => hub.Database.First<long>($"select count(*) from inbox where place = {id} and member = {member} and next_at is not null");
     }

@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Notifications;
 using Grains.Services;
 using Grains.Tests.Notifications;
 using Microsoft.Extensions.DependencyInjection;
@@ -56,9 +55,9 @@ public abstract partial class ActivitySuite
         Assert.Equal(["report"], await WaitingAsync<ProjectQueries>(_a));
 
         Assert.Equal(Rulebook.ProjectReport, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
-        Assert.Equal(1, await hub.StandingAsync(_a.Member, Reasons.Activity));
+        Assert.Equal(1, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
         Assert.Null(await ReportAsync(id));
-        Assert.Equal(0, await hub.StandingAsync(_a.Member, Reasons.Activity));
+        Assert.Equal(0, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(30)));
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(36), hour: 23));
         Assert.Equal(ProjectState.Free, await StateOnAsync(id, monday.AddDays(37)));

@@ -149,7 +149,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1, -1], await PointsAsync(member, 2));
         var hidden = Assert.Single((await Threads.Page(reader, item))!.Items);
         Assert.Equal((Gone.Hidden, null, "离题"), (hidden.Gone, hidden.Text, hidden.Why));
-        Assert.Equal(item, Assert.Single(await hub.Services.GetRequiredService<NoticeQueries>().Hidden(member.Member, DateTimeOffset.UnixEpoch, default)).Gathering);
+        Assert.Equal(item, Assert.Single(await hub.Services.GetRequiredService<ModerationNoticeSource>().Hidden(member.Member, DateTimeOffset.UnixEpoch, default)).Gathering);
 
         await SubmitAsync(item, new Appeal(member, seq, "说的是我们站点的事"));
         Assert.Equal(Rulebook.AppealSameOfficer, (await TryAsync(item, new DecideAppeal(one, seq, true, ""))).Refusal);

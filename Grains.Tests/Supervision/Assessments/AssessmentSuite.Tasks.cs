@@ -1,5 +1,4 @@
 using Grains.Core;
-using Grains.Notifications;
 using Grains.Organisation;
 using Grains.Supervision;
 using Grains.Tests.Notifications;
@@ -49,7 +48,7 @@ public abstract partial class AssessmentSuite
         Assert.True(Assert.Single(await DeskAsync(_above, MatterKind.Task)).Theirs);
         Assert.Equal("Overdue Soon|Overdue|", await RemindedAsync(deadline.AddDays(14)));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(15)));
-        Assert.Equal(2, await hub.StandingAsync(_secretary.Member, Reasons.Measure));
+        Assert.Equal(2, await hub.StandingAsync(_secretary.Member, TaskNoticeTarget.Kind));
         Assert.Single(await DeskAsync(_top, MatterKind.Task));
         Assert.Equal("Overdue Soon|Overdue|Above", await RemindedAsync(deadline.AddDays(60)));
         Assert.Empty(await DeskAsync(_top, MatterKind.Task));

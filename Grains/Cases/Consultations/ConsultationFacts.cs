@@ -44,10 +44,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
         foreach (var (member, at) in Alerts)
         {
             var line = $"{Row.Id}/{at.ToUnixTimeMilliseconds()}";
-            writer.Write(Sql.May($"""
-                insert into inbox (member, event, urgency, place, at, next_at) values ({member}, {line}, {Urgency.Soon}, {Row.Id}, {at}, {at})
-                on conflict do nothing
-                """));
+            writer.Write(Sql.May(InboxLines.AddFor(member, line, Urgency.Soon, Row.Id, at)));
         }
 
         if (Entries.LastOrDefault(entry => entry.Kind == ConsultationEntryKind.Message && entry.Author != Row.Member) is { } reply)

@@ -32,11 +32,8 @@ public sealed class LateConsultations(HubDatabase database, ConsultationQueries 
 
             var at = it.WaitingSince!.Value + limit;
             var line = $"{it.Id}/{at.ToUnixTimeMilliseconds()}";
-            await database.Execute($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                select {charge.Member}, {line}, {Urgency.Soon}, id, {at}, {at} from consultation where id = {it.Id} and waiting_since = {it.WaitingSince}
-                on conflict do nothing
-                """, cancellation);
+            Sql members = $"select {charge.Member} as member from consultation where id = {it.Id} and waiting_since = {it.WaitingSince}";
+            await database.Execute(InboxLines.Add(members, line, Urgency.Soon, it.Id, at), cancellation);
         }
 
         _until = now;

@@ -20,22 +20,17 @@ internal sealed record Word(string Member, Urgency Urgency, DateTimeOffset At, s
 
     public static bool IsOfReset(string line) => line.StartsWith($"{Reset}/", StringComparison.Ordinal);
 
-    public Sql Line => $"""
-        insert into inbox (member, event, urgency, place, at, next_at) values ({Member}, {Event}, {Urgency}, {Place}, {At}, {At})
-        on conflict do nothing
-        """;
+    public Sql Line => InboxLines.AddFor(Member, Event, Urgency, Place, At);
 
     /// <summary>An answer waits in a thread. Within a day of one that nobody has read, the next is no other event.</summary>
     public static Sql Reply(string member, string thread, DateTimeOffset at)
     {
         var line = $"{thread}/{at.ToUnixTimeMilliseconds()}";
-        Sql insert = $"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select {member}, {line}, {Urgency.Soon}, {thread}, {at}, {at}
+        Sql members = $"""
+            select {member} as member
             where not exists (select 1 from inbox where member = {member} and place = {thread} and read_at is null and at > {at.AddDays(-1)})
-            on conflict do nothing
             """;
-        return insert;
+        return InboxLines.Add(members, line, Urgency.Soon, thread, at);
     }
 
     /// <summary>The member has read the thread up to here.</summary>

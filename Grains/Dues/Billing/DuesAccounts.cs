@@ -111,8 +111,7 @@ public sealed class DuesAccounts(HubDatabase database, BooksDirectory directory,
         return urgency == Urgency.Never ? changes : changes.Then(Ring(members, Place, $"{Place}/{now.ToUnixTimeMilliseconds()}", urgency, now));
     }
 
-    internal static Changes Ring(IEnumerable<string> members, string place, string line, Urgency urgency, DateTimeOffset now) => new Changes().Insert(
-        $"inbox (member, event, urgency, place, at, next_at)", members, it => $"{it}, {line}, {urgency}, {place}, {now}, {now}", $"on conflict do nothing");
+    internal static Changes Ring(IEnumerable<string> members, string place, string line, Urgency urgency, DateTimeOffset now) => InboxLines.AddForEach(members, line, urgency, place, now);
 
     // A version that is not the next one becomes null, which the table refuses.
     private static Sql NextVersion => $"""

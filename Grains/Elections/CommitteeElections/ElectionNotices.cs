@@ -1,17 +1,8 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Elections;
-
-/// <summary>The names are stored; never rename one.</summary>
-public enum ElectionNews
-{
-    Suggest, Consented, Returned, Confirmed, Cancelled,
-    PostOpen, PostVote, PostResult, PostWon,
-    Rate, Graded, GradeReviewed, Announced,
-}
 
 /// <summary>The latest news for a member about the election or evaluation <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]
@@ -33,9 +24,8 @@ public sealed class ElectionNotices(HubDatabase database) : IFeature
 
     internal static Changes Send(ElectionNews news, string subject, string node, IEnumerable<string> members, DateTimeOffset now)
     {
-        var (people, line) = (members.Distinct().ToArray(), $"{Reasons.Election}/{now.ToUnixTimeMilliseconds()}");
-        var changes = new Changes()
-            .Insert($"inbox (member, event, urgency, place, at, next_at)", people, member => $"{member}, {line}, {Urgency.Soon}, {Word.Place}, {now}, {now}", $"on conflict do nothing")
+        var (people, line) = (members.Distinct().ToArray(), $"{ElectionNoticeTarget.Kind}/{now.ToUnixTimeMilliseconds()}");
+        var changes = InboxLines.AddForEach(people, line, Urgency.Soon, Word.Place, now)
             .Insert($"election_notice (member, subject, node, news, at)", people, member => $"{member}, {subject}, {node}, {news}, {now}",
                 $"on conflict (member, subject) do update set news = excluded.news, at = excluded.at");
         return people.Take(MaxPushed).Aggregate(changes, (all, member) => all.Tell(member, Personal, subject));

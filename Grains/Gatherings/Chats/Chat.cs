@@ -40,12 +40,10 @@ internal sealed record NoticeCall(long Seq, string Author, DateTimeOffset At) : 
     RowWrite IRoomFact.Row(string gathering)
     {
         var (call, node) = ($"{gathering}/{Seq}", Chat.NodeOf(gathering));
-        return Sql.May($"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select distinct s.member, {call}, {Urgency.Soon}, {gathering}, {At}, {At}
-            from node n join membership s on s.node = n.id and s.until is null
+        Sql members = $"""
+            select distinct s.member from node n join membership s on s.node = n.id and s.until is null
             where (n.id = {node} or n.parent = {node}) and s.member <> {Author}
-            on conflict do nothing
-            """);
+            """;
+        return Sql.May(InboxLines.Add(members, call, Urgency.Soon, gathering, At));
     }
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Grains.Supervision;
 using Storage;
 using Storage.Journal;
 

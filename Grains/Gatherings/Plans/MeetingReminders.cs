@@ -21,13 +21,12 @@ public sealed class MeetingReminders(HubDatabase database) : IFeature, IDueSourc
         {
             var at = charter.OpensAt - Ahead is var due && due > charter.SummonedAt ? due : charter.SummonedAt;
             var line = $"{charter.Id}/{at.ToUnixTimeMilliseconds()}";
-            await database.Execute($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                select distinct w.member, {line}, {Urgency.Meeting}, {charter.Id}, {at}, {at} from ({Rosters.Invited(charter)}) w
+            Sql members = $"""
+                select distinct w.member from ({Rosters.Invited(charter)}) w
                 where not exists (select 1 from excuse e where e.gathering = {charter.Id} and e.member = w.member and e.reason <> '')
                     and not exists (select 1 from inbox i where i.member = w.member and i.place = {charter.Id} and i.urgency = {Urgency.Meeting} and i.at > {at})
-                on conflict do nothing
-                """, cancellation);
+                """;
+            await database.Execute(InboxLines.Add(members, line, Urgency.Meeting, charter.Id, at), cancellation);
             _told.Add((charter.Id, charter.OpensAt));
         }
     }

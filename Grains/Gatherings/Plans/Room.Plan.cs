@@ -163,12 +163,7 @@ internal sealed partial class Room
     private void TellInvited(Draft draft, Urgency urgency, string place, Actor by)
     {
         var line = $"{place}/{draft.At.ToUnixTimeMilliseconds()}";
-        Sql insert = $"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select distinct w.member, {line}, {urgency}, {place}, {draft.At}, {draft.At} from ({Rosters.Invited(Charter)}) w
-            where w.member <> {by.Member}
-            on conflict do nothing
-            """;
-        draft.Add(PlanFact.May(insert));
+        Sql members = $"select distinct w.member from ({Rosters.Invited(Charter)}) w where w.member <> {by.Member}";
+        draft.Add(PlanFact.May(InboxLines.Add(members, line, urgency, place, draft.At)));
     }
 }

@@ -29,15 +29,15 @@ internal sealed record PersonalCall(long Seq, string Author, DateTimeOffset At, 
     RowWrite IRoomFact.Row(string gathering)
     {
         var (line, node) = ($"{gathering}/{Seq}", Chat.Is(gathering) ? Chat.NodeOf(gathering) : "");
-        return Sql.May($"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select m.id, {line}, {Urgency.Soon}, {gathering}, {At}, case
-                when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
-                        where i.member = m.id and i.place = {gathering} and i.rang_at > {At.AddDays(-1)} and x.author = {Author}) >= {RingsMost}
-                then null else {At} end
-            from member m where m.id = {Member} and ({node} = '' or exists (
+        Sql members = $"""
+            select m.id as member from member m where m.id = {Member} and ({node} = '' or exists (
                 select 1 from membership s join node n on n.id = s.node where s.member = m.id and s.until is null and (n.id = {node} or n.parent = {node})))
-            on conflict do nothing
-            """);
+            """;
+        Sql turn = $"""
+            case when (select count(*) from inbox i join message x on x.gathering = i.place and x.seq = {Message}
+                where i.member = {Member} and i.place = {gathering} and i.rang_at > {At.AddDays(-1)} and x.author = {Author}) >= {RingsMost}
+            then null else {At} end
+            """;
+        return Sql.May(InboxLines.Add(members, line, Urgency.Soon, gathering, At, turn));
     }
 }

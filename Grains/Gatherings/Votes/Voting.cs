@@ -1,5 +1,3 @@
-using Grains.Notifications;
-
 namespace Grains.Gatherings;
 
 /// <summary>Runs votes during one turn of a room. It changes only the room and the draft; <see cref="VoteClerk"/> does the reading.</summary>
@@ -248,7 +246,7 @@ internal sealed class Voting(Room room, Draft draft)
             notices.Tell(member, NoticeKinds.Me, member);
             if (ring)
             {
-                notices.May(new Word(member, Urgency.Soon, draft.At, Reasons.Scrutiny).Line);
+                notices.May(new Word(member, Urgency.Soon, draft.At, VoteNoticeTarget.Kind).Line);
             }
         }
 

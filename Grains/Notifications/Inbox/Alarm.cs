@@ -12,14 +12,11 @@ internal static class Alarm
     public static Sql Line(string what, DateTimeOffset at)
     {
         string[] roles = [.. Rights.ModeratorRoles.Select(static role => role.ToString())];
-        Sql line = $"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select distinct o.member, {what}, {Urgency.Alarm}, {Place}, {at}, {at}
-            from office o join node n on n.id = o.node
+        Sql members = $"""
+            select distinct o.member from office o join node n on n.id = o.node
             where n.parent is null and substr(n.id, 1, 2) = 'b-' and o.role in {roles} and o.ended_at is null
                 and not exists (select 1 from operator_address)
-            on conflict do nothing
             """;
-        return line;
+        return InboxLines.Add(members, what, Urgency.Alarm, Place, at);
     }
 }

@@ -1,10 +1,5 @@
 using Dapper;
-using Grains.Cases;
-using Grains.Dues;
-using Grains.Gatherings;
 using Grains.Organisation;
-using Grains.Registry;
-using Grains.Study;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -18,9 +13,8 @@ namespace Grains.Notifications;
 /// </summary>
 public sealed partial class Dispatcher(
     HubDatabase database, IEnumerable<IChannel> channels, Sms sms, ChannelHealth health, MessagePolicies policies, IOptions<InboxOptions> hub, HubCalendar calendar, WorkingDays workingDays, TimeProvider clock,
-    RestoreHold hold, Reasons reasons, ILogger<Dispatcher> log) : IFeature, IDueSource
+    RestoreHold hold, Reasons reasons, DueLines queue, IEnumerable<INoticeTarget> targets, ILogger<Dispatcher> log) : IFeature, IDueSource
 {
-    private const int Page = 2_000;
     /// <summary>People whose lines are checked before any of them is rung.</summary>
     private const int CheckedAtOnce = 200;
     /// <summary>Calls that one channel takes at the same time.</summary>
@@ -57,7 +51,7 @@ public sealed partial class Dispatcher(
         var begun = new List<Task>();
         await Guard(async () =>
         {
-            for (var now = clock.Now(); await Due(now) is { Count: > 0 } due; now = clock.Now())
+            for (var now = clock.Now(); await queue.Due(now) is { Count: > 0 } due; now = clock.Now())
             {
                 var (online, policy) = (await Online(grains, due, now), await policies.Now());
                 // Where no SMS can follow, the others go on trying.
@@ -66,21 +60,21 @@ public sealed partial class Dispatcher(
                     .ToLookup(line => Escalation.Decide(line.Unread(online), line.Quiet, workingDays, now));
                 foreach (var waiting in moves.Where(static move => move.Key.Step == Step.Wait))
                 {
-                    await Next(waiting, waiting.Key.At);
+                    await queue.Next(waiting, waiting.Key.At);
                 }
 
-                await Next(moves[new Move(Step.Over)], at: null);
+                await queue.Next(moves[new Move(Step.Over)], at: null);
                 Tell(grains, moves[new Move(Step.Over)]);
                 var calls = moves[new Move(Step.Message)].ToList();
-                await Next(calls, now + SetAside);
-                var doubted = calls.Where(static line => Reasons.CanLapse(line.Event)).Select(static line => line.Member).ToHashSet();
+                await queue.Next(calls, now + SetAside);
+                var doubted = calls.Where(line => reasons.CanLapse(line.Event)).Select(static line => line.Member).ToHashSet();
                 // What is urgent waits for no other line's check.
                 var checks = calls.ToLookup(line =>
                     doubted.Contains(line.Member) && line.Urgency is not (Urgency.Now or Urgency.Emergency or Urgency.Security));
                 begun.Add(Guard(() => Ring(grains, [.. checks[false]], now)));
                 begun.Add(Guard(() => CheckAndRing(grains, checks[true], now)));
                 var texts = moves[new Move(Step.Sms)].ToList();
-                await Next(texts, at: null);
+                await queue.Next(texts, at: null);
                 begun.Add(Guard(() => Text(grains, texts, now)));
             }
         });
@@ -97,37 +91,6 @@ public sealed partial class Dispatcher(
         {
             LogRound(fault.GetType().Name);
         }
-    }
-
-    private Task<IReadOnlyList<DueLine>> Due(DateTimeOffset now)
-    {
-        var today = calendar.At(calendar.DateOf(now), TimeOnly.MinValue);
-        return database.Query<DueLine>($"""
-            select i.member, i.event, i.urgency, i.place, i.at, i.rang_at, q.starts, q.ends, coalesce(g.node, s.node, c.node, '') as node, coalesce(g.summoner, '') as summoner,
-                case when g.sms = 1 and exists (select 1 from member m where m.id = i.member and m.phone is not null) then 1 else 0 end as ticked,
-                case when g.emergency <> '' then 1 else 0 end as is_emergency,
-                case when i.urgency = {Urgency.Meeting} then case when g.state = 'Planned' then g.opens_at end when g.state = 'Open' then g.closes_at end as ends_at,
-                case when i.read_at is not null
-                    or (i.urgency <> {Urgency.Soon} and exists (select 1 from attendance_mark a where a.gathering = i.place and a.member = i.member))
-                    or exists (select 1 from excuse e where e.gathering = i.place and e.member = i.member and e.reason <> '' and (i.urgency <> {Urgency.Meeting} or e.at >= i.at))
-                    or (substr(i.place, 1, 2) = 'c-' and not exists ({CensusService.Waiting(now)}))
-                    or (i.urgency = {Urgency.Soon} and ({PersonalCall.IsHidden} or (c.id is not null and not {PersonalCall.TakesPart})
-                        or exists (select 1 from inbox o where o.member = i.member and o.place = i.place and o.urgency = i.urgency and o.rang_at >= i.at)))
-                    then 1 else 0 end as settled,
-                case when i.urgency = {Urgency.Soon} then (select max(o.next_at) from inbox o
-                    where o.member = i.member and o.place = i.place and o.urgency = i.urgency and o.at < i.at) end as behind,
-                (select count(distinct r.at) from reach r where r.member = i.member and r.place = i.place and g.id is not null and (r.outcome = 'Sent' or (r.outcome = 'Unknown' and r.channel = {Way.Sms}))) as sent,
-                (select max(r.at) from reach r where r.member = i.member and r.outcome = 'Sent') as last_at,
-                (select r.channel from reach r join contact c on c.member = r.member and c.channel = r.channel
-                    where r.member = i.member and r.event = i.event and r.outcome = 'Unknown' order by r.channel desc limit 1) as tried,
-                (select max(r.times) from reach r where r.member = i.member and r.event = i.event and r.outcome = 'Unknown') as tries,
-                case when substr(g.node, 1, 2) in ('v-', 'l-') then (
-                    select count(distinct r.at) from reach r join gathering o on o.id = r.place
-                    where r.member = i.member and r.at >= {today} and r.outcome = 'Sent' and o.node = g.node) end as founders_today,
-                g.type, g.topic
-            from inbox i left join gathering g on g.id = i.place left join study_item s on s.id = i.place left join chat c on c.id = i.place left join quiet_hours q on q.member = i.member
-            where i.next_at <= {now} order by i.next_at, i.event, i.member limit {Page}
-            """);
     }
 
     /// <summary>Who has a device connected, while that still decides anything.</summary>
@@ -150,7 +113,7 @@ public sealed partial class Dispatcher(
                 await Guard(async () =>
                 {
                     var members = await reasons.StillFor(alike.Key, [.. alike.Select(static line => line.Member)], now);
-                    await Next(alike.ExceptBy(members, static line => line.Member), at: null);
+                    await queue.Next(alike.ExceptBy(members, static line => line.Member), at: null);
                     standing.AddRange(alike.IntersectBy(members, static line => line.Member));
                 });
             }
@@ -165,12 +128,12 @@ public sealed partial class Dispatcher(
     private async Task Ring(IGrainFactory grains, List<DueLine> lines, DateTimeOffset now)
     {
         var muted = await Muted(grains, lines);
-        await Next(muted, at: null);
+        await queue.Next(muted, at: null);
         var called = lines.Except(muted).ToLookup(static line => line.Urgency == Urgency.Security);
         var people = called[false].ToLookup(static line => (line.Member, line.Tried));
         // On a restored hub nobody has an address, so lines end here and none waits to ring after the confirmation.
         var isHeld = await hold.IsOn();
-        var contacts = (await database.Query<Contact>($"""
+        var contacts = (await database.Query<ChannelAddress>($"""
             select channel, address, member, silent from (
                 select c.channel, c.address, c.member, c.chosen,
                     case when exists (select 1 from privacy p where p.member = c.member and p.audience = 'Nobody') then 1 else 0 end as silent
@@ -179,11 +142,11 @@ public sealed partial class Dispatcher(
             """)).Where(contact => !isHeld && _channels.TryGetValue(contact.Channel, out var way) && way.Channel.IsOn).ToLookup(static contact => contact.Member);
         var first = Carry(grains, now, [.. people.Select(person =>
         {
-            Contact[] ways = [.. contacts[person.Key.Member].OrderBy(static contact => contact.Channel)];
-            Contact[] left = person.Key.Tried is { } tried ? [.. ways.SkipWhile(contact => contact.Channel != tried)] : [];
+            ChannelAddress[] ways = [.. contacts[person.Key.Member].OrderBy(static contact => contact.Channel)];
+            ChannelAddress[] left = person.Key.Tried is { } tried ? [.. ways.SkipWhile(contact => contact.Channel != tried)] : [];
             // The way that may have reached them can be gone by now: then they are told once more rather than never.
             var card = CardOf(person, isNamed: !Array.Exists(ways, static way => way.Silent)) with { Again = left.Length > 0 };
-            return new Letter(card, [.. person], left.Length > 0 ? left : ways) { Tries = left.Length > 0 ? 1 + person.Max(static line => line.Tries ?? 0) : 1 };
+            return new DueMessage(card, [.. person], left.Length > 0 ? left : ways) { Tries = left.Length > 0 ? 1 + person.Max(static line => line.Tries ?? 0) : 1 };
         })]);
         await Task.WhenAll(first, called[true].Any() ? Everywhere(grains, now, [.. called[true]], contacts) : Task.CompletedTask);
     }
@@ -192,20 +155,20 @@ public sealed partial class Dispatcher(
     /// Whoever took an account over may hold one of its owner's phones: this goes out on every channel. Minute after minute
     /// the lines come back here, until each channel has taken or refused them.
     /// </summary>
-    private async Task Everywhere(IGrainFactory grains, DateTimeOffset now, DueLine[] lines, ILookup<string, Contact> contacts)
+    private async Task Everywhere(IGrainFactory grains, DateTimeOffset now, DueLine[] lines, ILookup<string, ChannelAddress> contacts)
     {
         var past = (await database.Query<Past>($"""
             select member, event, channel, outcome from reach
             where member in {lines.Select(static line => line.Member).Distinct().ToArray()} and event in {lines.Select(static line => line.Event).Distinct().ToArray()}
             """)).ToLookup(static tried => (tried.Member, tried.Event, tried.Channel), static tried => tried.Outcome);
-        Letter[] letters =
+        DueMessage[] letters =
         [
             .. lines.SelectMany(line => contacts[line.Member], (line, way) => (line, way, outcomes: past[(line.Member, line.Event, way.Channel)]))
                 .Where(static it => !it.outcomes.Any(static outcome => outcome is Outcome.Sent or Outcome.Refused))
                 .GroupBy(static it => (it.way, Again: it.outcomes.Contains(Outcome.Unknown)), static it => it.line)
-                .Select(it => new Letter(CardOf(it, isNamed: false) with { Again = it.Key.Again }, [.. it], [it.Key.way]) { IsEverywhere = true }),
+                .Select(it => new DueMessage(CardOf(it, isNamed: false) with { Again = it.Key.Again }, [.. it], [it.Key.way]) { IsEverywhere = true }),
         ];
-        await Next(lines.Except(letters.SelectMany(static letter => letter.Lines)), at: null);
+        await queue.Next(lines.Except(letters.SelectMany(static letter => letter.Lines)), at: null);
         List<DueLine> texts =
         [
             .. lines.Where(line => sms.IsOn && Word.IsOfReset(line.Event) && past[(line.Member, line.Event, Way.Sms)].All(static outcome => outcome == Outcome.Away)),
@@ -214,7 +177,7 @@ public sealed partial class Dispatcher(
     }
 
     /// <summary>Each by the first of their ways. Whom that does not reach goes on to the next at once.</summary>
-    private Task Carry(IGrainFactory grains, DateTimeOffset now, IReadOnlyCollection<Letter> letters) => Task.WhenAll(
+    private Task Carry(IGrainFactory grains, DateTimeOffset now, IReadOnlyCollection<DueMessage> letters) => Task.WhenAll(
     [
         Leave(grains, [.. letters.Where(static letter => letter.Ways.Length == 0)]),
         .. letters.Where(static letter => letter.Ways.Length > 0).GroupBy(static letter => (letter.Ways[0].Channel, letter.Card))
@@ -223,17 +186,17 @@ public sealed partial class Dispatcher(
     ]);
 
     /// <summary>Nobody knows a way to these people, or not now.</summary>
-    private async Task Leave(IGrainFactory grains, Letter[] letters)
+    private async Task Leave(IGrainFactory grains, DueMessage[] letters)
     {
         foreach (var alike in letters.GroupBy(static letter => letter.Again))
         {
-            await Later(alike.SelectMany(static letter => letter.Lines), alike.Key);
+            await queue.Later(alike.SelectMany(static letter => letter.Lines), alike.Key);
         }
 
         Tell(grains, letters.SelectMany(static letter => letter.Lines));
     }
 
-    private async Task Hand(IGrainFactory grains, DateTimeOffset now, Letter[] some)
+    private async Task Hand(IGrainFactory grains, DateTimeOffset now, DueMessage[] some)
     {
         var way = some[0].Ways[0].Channel;
         var (channel, free) = _channels[way];
@@ -245,11 +208,11 @@ public sealed partial class Dispatcher(
             if (waited > SetAside / 2)
             {
                 // Beyond the whole time another round has them already.
-                await Next(waited < SetAside ? some.Where(static letter => !letter.IsEverywhere).SelectMany(static letter => letter.Lines) : [], clock.Now());
+                await queue.Next(waited < SetAside ? some.Where(static letter => !letter.IsEverywhere).SelectMany(static letter => letter.Lines) : [], clock.Now());
                 return;
             }
 
-            await Attempt(some, way, now);
+            await queue.Attempt(some, way, now);
             delivery = await channel.Send([.. some.Select(static letter => letter.Ways[0].Address)], some[0].Card);
         }
         finally
@@ -267,17 +230,17 @@ public sealed partial class Dispatcher(
             // A provider drops what it has shown already: who is tried again got it then.
             _ => Fate.Reached,
         });
-        await Settle(fates[Fate.Away], way, now, Outcome.Away);
-        await Settle(fates[Fate.Silent], way, now, Outcome.Silent);
-        await Settle(fates[Fate.Refused], way, now, Outcome.Refused);
-        await Settle(fates[Fate.Reached], way, now, Outcome.Sent);
+        await queue.Settle(fates[Fate.Away], way, now, Outcome.Away);
+        await queue.Settle(fates[Fate.Silent], way, now, Outcome.Silent);
+        await queue.Settle(fates[Fate.Refused], way, now, Outcome.Refused);
+        await queue.Settle(fates[Fate.Reached], way, now, Outcome.Sent);
         if (some[0].IsEverywhere)
         {
             return;
         }
 
-        await Later(fates[Fate.Waits].SelectMany(static letter => letter.Lines), delivery.Again);
-        await Called(fates[Fate.Reached].SelectMany(static letter => letter.Lines), now);
+        await queue.Later(fates[Fate.Waits].SelectMany(static letter => letter.Lines), delivery.Again);
+        await queue.Called(fates[Fate.Reached].SelectMany(static letter => letter.Lines), now);
         Tell(grains, fates[Fate.Reached].SelectMany(static letter => letter.Lines));
         await Carry(grains, now,
         [
@@ -294,10 +257,10 @@ public sealed partial class Dispatcher(
             return;
         }
 
-        var phones = (await database.Query<Contact>($"""
+        var phones = (await database.Query<ChannelAddress>($"""
             select {Way.Sms} as channel, phone as address, id as member from member where id in {lines.Select(static line => line.Member).Distinct().ToArray()} and phone is not null
             """)).ToDictionary(static contact => contact.Member, static contact => Sms.Read(contact.Address), StringComparer.Ordinal);
-        Letter[] letters;
+        DueMessage[] letters;
         await Budget.WaitAsync();
         try
         {
@@ -309,10 +272,10 @@ public sealed partial class Dispatcher(
                 """)).Select(static it => (it.Event, Sms.Read(it.Phone))).ToHashSet();
             var people = lines.GroupBy(static line => line.Member).Where(person => phones.GetValueOrDefault(person.Key) is not null)
                 .GroupBy(person => (person.First().Event, phones[person.Key])).ToLookup(alike => had.Contains(alike.Key), alike =>
-                    new Letter(CardOf(alike.First(), isNamed: false), [.. alike.SelectMany(static person => person)], []));
+                    new DueMessage(CardOf(alike.First(), isNamed: false), [.. alike.SelectMany(static person => person)], []));
             letters = [.. people[false].Take(await sms.Left())];
-            await Attempt([.. letters, .. people[true]], Way.Sms, now);
-            await Settle(people[true], Way.Sms, now, Outcome.Sent);
+            await queue.Attempt([.. letters, .. people[true]], Way.Sms, now);
+            await queue.Settle(people[true], Way.Sms, now, Outcome.Sent);
         }
         finally
         {
@@ -326,11 +289,11 @@ public sealed partial class Dispatcher(
             {
                 time = TimeOf(line), link = new Uri(hub.Value.Url, letter.Card.Path),
             });
-            await Settle([letter], Way.Sms, now, outcome ?? Outcome.Away);
+            await queue.Settle([letter], Way.Sms, now, outcome ?? Outcome.Away);
             if (outcome is null)
             {
                 // It never left the hub, so it may go out later.
-                await Next(letter.Lines, clock.Now() + SetAside);
+                await queue.Next(letter.Lines, clock.Now() + SetAside);
             }
 
             await health.Note(Way.Sms, 1, outcome == Outcome.Sent ? 0 : 1, why: null);
@@ -360,154 +323,18 @@ public sealed partial class Dispatcher(
     {
         var lines = person.OrderBy(static line => line.Urgency).ThenByDescending(static line => line.At).ToList();
         var count = lines.Count == 1 ? "一" : $" {lines.Count} ";
-        // What somebody said is an event by its place and number, as its link is.
-        var said = lines[0].Urgency == Urgency.Soon ? lines[0].Event : lines[0].Place;
-        var path = lines[0].Place switch
-        {
-            ['g', '-', ..] when lines[0].Urgency == Urgency.Meeting => $"/meeting/{said}",
-            ['g', '-', ..] => $"/room/{said}",
-            ['c', '-', ..] or ReadingReminders.Place => "/",
-            ['c', 's', '-', ..] => CaseRow.PathOf(lines[0].Place),
-            ['q', '-', ..] => $"/ask/{lines[0].Place}",
-            ['s', '-', ..] => $"/study/{said}",
-            ['t', '-', ..] => $"/transfer/{lines[0].Place}",
-            var chat when Chat.Is(chat) => $"/chat/{said}",
-            MorningDigest.Place => MorningDigest.Path,
-            Alarm.Place => Alarm.Path,
-            DuesAccounts.Place => DuesAccounts.Path,
-            DuesDesk.Place => DuesDesk.Path,
-            _ => "/me/notices",
-        };
+        var path = targets.Select(target => target.Link(lines[0].Place, lines[0].Event, lines[0].Urgency)).OfType<string>().FirstOrDefault() ?? "/me/notices";
         return new MessageCard($"你有{count}条提醒 · {TimeOf(lines[0])}", path, Escalation.LapsesAt(lines[0].Unread([]), workingDays)) { About = isNamed ? lines[0].About : null };
     }
 
     private string TimeOf(DueLine line) => calendar.TimeOf(Escalation.EventAt(line.Urgency, line.At, workingDays));
 
-    private async Task Attempt(IReadOnlyCollection<Letter> letters, Way way, DateTimeOffset now)
-    {
-        foreach (var (line, members) in ByEvent(letters.Where(static letter => letter.Card.Again).SelectMany(static letter => letter.Lines)))
-        {
-            await database.Execute($"""
-                update reach set times = times + 1 where event = {line} and member in {members} and channel = {way} and outcome = {Outcome.Unknown}
-                """);
-        }
-
-        foreach (var (line, members) in ByEvent(letters.Where(static letter => !letter.Card.Again).SelectMany(static letter => letter.Lines)))
-        {
-            await database.Execute($"""
-                insert into reach (member, event, place, channel, at, outcome)
-                select member, event, place, {way}, {now}, {Outcome.Unknown} from inbox where event = {line} and member in {members}
-                """);
-        }
-    }
-
-    private async Task Settle(IEnumerable<Letter> letters, Way way, DateTimeOffset now, Outcome outcome)
-    {
-        foreach (var (line, members) in ByEvent(letters.SelectMany(static letter => letter.Lines)))
-        {
-            Sql tried = $"event = {line} and member in {members} and channel = {way}";
-            if (outcome is not (Outcome.Sent or Outcome.Unknown))
-            {
-                // What fails minute after minute is one line of the log, which counts.
-                await database.Execute($"""
-                    update reach set times = times + coalesce((select max(o.times) from reach o
-                        where o.member = reach.member and o.event = reach.event and o.channel = reach.channel and o.outcome = {Outcome.Unknown}), 0)
-                    where {tried} and outcome = {outcome}
-                    """);
-                await database.Execute($"""
-                    delete from reach where {tried} and outcome = {Outcome.Unknown} and exists (select 1 from reach o
-                        where o.member = reach.member and o.event = reach.event and o.channel = reach.channel and o.outcome = {outcome})
-                    """);
-            }
-
-            await database.Execute($"update reach set at = {now}, outcome = {outcome} where {tried} and outcome = {Outcome.Unknown}");
-        }
-    }
-
-    /// <summary>Tries again from this moment on (null: nobody knows how), unless an SMS is to reach them and its time has come.</summary>
-    private async Task Later(IEnumerable<DueLine> lines, DateTimeOffset? again)
-    {
-        var bySms = lines.ToLookup(line => line.Ticked && (again is null || again > line.At + Escalation.SmsAfter));
-        await Next(bySms[false], again);
-        foreach (var call in bySms[true].GroupBy(static line => line.At))
-        {
-            await Called(call, call.Key);
-        }
-    }
-
-    /// <summary>The first step is done. Whether an SMS follows is decided at its time.</summary>
-    private async Task Called(IEnumerable<DueLine> lines, DateTimeOffset now)
-    {
-        foreach (var (line, members) in ByEvent(lines))
-        {
-            await database.Execute($"""
-                update inbox set rang_at = {now},
-                    next_at = case when read_at is null and exists (select 1 from gathering g where g.id = inbox.place and g.sms = 1) then {now + Escalation.SmsAfter} end
-                where event = {line} and member in {members}
-                """);
-        }
-    }
-
-    /// <param name="at">The next turn of these lines; null: nothing more goes out.</param>
-    private async Task Next(IEnumerable<DueLine> lines, DateTimeOffset? at)
-    {
-        foreach (var (line, members) in ByEvent(lines))
-        {
-            await database.Execute($"update inbox set next_at = {at} where event = {line} and member in {members} and read_at is null");
-        }
-    }
-
-    private static IEnumerable<(string Event, string[] Members)> ByEvent(IEnumerable<DueLine> lines) =>
-        lines.GroupBy(static line => line.Event).Select(static line => (line.Key, line.Select(static it => it.Member).ToArray()));
-
     [LoggerMessage(Level = LogLevel.Warning, Message = "Messages wait for the next round: {Fault}")]
     private partial void LogRound(string fault);
-
-    [method: ExplicitConstructor]
-    private sealed record Contact(Way Channel, string Address, string Member, bool Silent = false);
 
     [method: ExplicitConstructor]
     private sealed record Past(string Member, string Event, Way Channel, Outcome Outcome);
 
     /// <summary>What becomes of a letter after an attempt.</summary>
     private enum Fate { Reached, Refused, Away, Waits, Silent }
-
-    /// <summary>What one person is told, and the ways that are left to reach them.</summary>
-    private sealed record Letter(MessageCard Card, DueLine[] Lines, Contact[] Ways)
-    {
-        /// <summary>When a way may work that does not now.</summary>
-        public DateTimeOffset? Again { get; init; }
-
-        /// <summary>How often the first way has been tried, this time included: before, it never answered.</summary>
-        public int Tries { get; init; } = 1;
-
-        /// <summary>Other letters carry the same lines on the other ways.</summary>
-        public bool IsEverywhere { get; init; }
-
-        public Letter Onward => this with { Ways = Ways[1..], Tries = 1, Card = Card with { Again = false } };
-    }
-
-    [method: ExplicitConstructor]
-    private sealed record DueLine(
-        string Member, string Event, Urgency Urgency, string Place, DateTimeOffset At, DateTimeOffset? RangAt, int? Starts, int? Ends, string Node, string Summoner, bool Ticked, bool IsEmergency,
-        DateTimeOffset? EndsAt,
-        bool Settled, DateTimeOffset? Behind, int Sent, DateTimeOffset? LastAt, Way? Tried, int? Tries, int? FoundersToday,
-        GatheringType? Type, string? Topic)
-    {
-        /// <summary>How often a day what members founded may call, by the organisation's policy.</summary>
-        public int Founded { get; init; }
-
-        /// <summary>The policy lets messengers say what it is about.</summary>
-        public bool Named { get; init; }
-
-        public string? About => Named && Type is { } type ? $"{type.Word()}：{Topic}" : null;
-
-        public QuietHours Quiet => Starts is { } starts ? QuietHours.Of(starts, Ends!.Value) : QuietHours.Usual;
-
-        public Unread Unread(HashSet<string> online) => new(Urgency, At)
-        {
-            EndsAt = EndsAt, Settled = Settled, Behind = Behind, Connected = online.Contains(Member), RangAt = RangAt, LastAt = LastAt, Sent = Sent, FoundersToday = FoundersToday,
-            FoundersMost = Founded, Sms = Ticked, IsEmergency = IsEmergency,
-        };
-    }
 }

@@ -59,10 +59,7 @@ public sealed class MorningDigest(
         foreach (var member in await reasons.WithWork(officers))
         {
             // One moment for all: what reads alike is handed over together.
-            await database.Execute($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                values ({member}, {line}, {Urgency.Digest}, {Place}, {begins}, {begins}) on conflict do nothing
-                """);
+            await database.Execute(InboxLines.AddFor(member, line, Urgency.Digest, Place, begins));
         }
 
         _last = (day, officers.Count > 0 ? officers[^1] : after);

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Storage;
 
 namespace Grains.Organisation;
@@ -56,7 +55,7 @@ public sealed class FactorDuty(HubDatabase database, CommandRunner commands, Mes
             changes.May($"insert into factor_duty (member, due_at) values ({member}, {now + Grace}) on conflict do nothing");
             if (await database.First<string>($"select m.id from member m where m.id = {member} and not {SecondFactors.Has($"m.id")}") is not null)
             {
-                changes.May(new Word(member, Urgency.Soon, now, Reasons.Factor).Line);
+                changes.May(new Word(member, Urgency.Soon, now, FactorNoticeTarget.Kind).Line);
             }
         }
 

@@ -16,13 +16,8 @@ public sealed record NewDevice(string Event, DateTimeOffset At)
     internal static Sql Line(string member, NewSession session)
     {
         var line = $"{Kind}{session.At.ToUnixTimeMilliseconds()}/{session.Device}";
-        Sql insert = $"""
-            insert into inbox (member, event, urgency, place, at, next_at)
-            select {member}, {line}, {Urgency.Security}, {Word.Place}, {session.At}, {session.At}
-            where exists (select 1 from session where member = {member})
-            on conflict do nothing
-            """;
-        return insert;
+        Sql members = $"select member from session where member = {member} limit 1";
+        return InboxLines.Add(members, line, Urgency.Security, Word.Place, session.At);
     }
 
     internal static Sql Of(string member, DateTimeOffset since) => $"""

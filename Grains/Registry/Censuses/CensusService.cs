@@ -354,12 +354,6 @@ public sealed class CensusService(
 
     public void Dispose() => _shared.Dispose();
 
-    /// <summary>Title of the census that a line <c>i</c> of the inbox tells of, while it waits for the member's answer.</summary>
-    internal static Sql Waiting(DateTimeOffset now) => $"""
-        select c.title from census c join census_line l on l.census = c.id
-        where c.id = i.place and l.member = i.member and l.answer is null and c.closed_at is null and c.closes_at > {now}
-        """;
-
     private static Sql Columns => $"select id, node, path, title, opened_by, opened_at, closes_at, closed_at from census";
 
     // Beside the journal, for a province is a second's work: other commands do not wait for it, unless on SQLite.
@@ -383,12 +377,9 @@ public sealed class CensusService(
                 where n.path >= {census.Path} and n.path < {Paths.End(census.Path)} and n.dissolved_at is null
                     and m.category in ('Full', 'Probationary', 'Disciplined')
                 """);
-            await transaction.Execute($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                select l.member, l.census, {Urgency.Soon}, l.census, {census.OpenedAt},
-                    {census.OpenedAt} + {(long)Escalation.SoonAfter.TotalMilliseconds} + (row_number() over (order by l.member) - 1) / {RingsPerSecond} * 1000
-                from census_line l where l.census = {census.Id}
-                """);
+            Sql members = $"select member from census_line where census = {census.Id}";
+                Sql turn = $"{census.OpenedAt.Moment() + Escalation.SoonAfter} + (row_number() over (order by whom.member) - 1) / {RingsPerSecond} * 1000";
+                await transaction.Execute(InboxLines.Add(members, census.Id, Urgency.Soon, census.Id, census.OpenedAt.Moment(), turn));
             return asked;
         },
         default);

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Dapper;
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 
@@ -47,7 +46,7 @@ public sealed class Invitations(CommandRunner commands, HubDatabase database, IO
             : await cases.WasSoughtLately(member, now) ? Rulebook.PocketSoon
             : new Changes()
                 .Must(PocketService.Sought(by, asked.RequestId!, OutreachWay.Invitation, "", Ids.New("t-"), member, it.Node, now, target.Id))
-                .May(new Word(member, Urgency.Soon, now, Reasons.Invitation).Line)
+                .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
                 .Audit(PocketActions.Invite, member, target.Id).Tell(member, Notice, member);
     });
 

@@ -1,22 +1,8 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Services;
-
-/// <summary>The names are stored; never rename one.</summary>
-public enum ActivityNews
-{
-    Proposed, Hosted, Declined, Cancelled, Moved, Placed, Offered,
-    Asked, HostLeft, Juror, Awarded, AwardedOtherwise,
-    ProgressAsked, ProjectFreed, ProjectReturned, ProjectWithdrawn,
-    StintConfirmed, StintRefused,
-    /// <summary>The unit that an activity or a project is for was dissolved, or the one that had taken it on.</summary>
-    Dissolved, HostDissolved,
-    VenueApproved, VenueDeclined, VenueLapsed, VenueCancelled,
-    DutyCancelled, SlotFree, NoShow, NoShowLifted,
-}
 
 /// <summary>A notice about the activity, project, stint or booking <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]
@@ -36,12 +22,10 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature
     internal async Task<Changes> Send(ActivityNotice notice, Sql members, Sql? candidates = null, Urgency urgency = Urgency.Soon)
     {
         var (news, subject, title, why, at) = notice;
-        var line = $"{Reasons.Activity}/{at.ToUnixTimeMilliseconds()}";
+        var line = $"{ActivityNoticeTarget.Kind}/{at.ToUnixTimeMilliseconds()}";
+        Sql people = $"select id as member from member where id in ({members})";
         var changes = new Changes()
-            .May($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                select id, {line}, {urgency}, {Word.Place}, {at}, {at} from member where id in ({members}) on conflict do nothing
-                """)
+            .May(InboxLines.Add(people, line, urgency, Word.Place, at))
             .May($"""
                 insert into activity_notice (member, subject, news, title, why, at) select id, {subject}, {news}, {title}, {why}, {at} from member where id in ({members})
                 on conflict (member, subject, news) do update set title = excluded.title, why = excluded.why, at = excluded.at

@@ -33,12 +33,9 @@ public sealed class ReadingReminders(CommandRunner commands, HubDatabase databas
             var next = Next(minute, now);
             var at = next.AddDays(-1);
             var line = $"{Place}/{at.ToUnixTimeMilliseconds()}";
+            Sql members = $"select member from reading_reminder where minute = {minute} and next_at <= {now}";
             await commands.Run(new Changes()
-                .May($"""
-                    insert into inbox (member, event, urgency, place, at, next_at)
-                    select member, {line}, {Urgency.Chosen}, {Place}, {at}, {at} from reading_reminder where minute = {minute} and next_at <= {now}
-                    on conflict do nothing
-                    """)
+                .May(InboxLines.Add(members, line, Urgency.Chosen, Place, at))
                 .May($"update reading_reminder set next_at = {next} where minute = {minute} and next_at <= {now}"));
         }
     }

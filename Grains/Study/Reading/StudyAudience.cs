@@ -23,11 +23,7 @@ internal static class StudyAudience
         where f.kind = 'Node' and f.value = {node} and m.node in (select id from below)
         """;
 
-    public static Sql Call(string item, string node, string path, DateTimeOffset now) => $"""
-        insert into inbox (member, event, urgency, place, at, next_at)
-        select whom.member, {item}, {Urgency.Emergency}, {item}, {now}, {now} from ({Of(node, path)}) whom where 1 = 1
-        on conflict do nothing
-        """;
+    public static Sql Call(string item, string node, string path, DateTimeOffset now) => InboxLines.Add(Of(node, path), item, Urgency.Emergency, item, now);
 }
 
 /// <summary>Tells the level above of an emergency that nobody has signed within a day, even if it was withdrawn: the phones have rung.</summary>
@@ -47,9 +43,7 @@ public sealed class UnsignedEmergencies(CommandRunner commands, HubDatabase data
             var changes = new Changes().Must($"update study_item set alarmed_at = {now} where id = {item} and alarmed_at is null and signed_at is null");
             foreach (var member in above)
             {
-                changes.Tell(member, StudyService.Notice, item).May($"""
-                    insert into inbox (member, event, urgency, place, at, next_at) values ({member}, {"sign/" + item}, {Urgency.Soon}, {MorningDigest.Place}, {now}, {now}) on conflict do nothing
-                    """);
+                changes.Tell(member, StudyService.Notice, item).May(InboxLines.AddFor(member, $"{StudyNoticeTarget.Unsigned}/{item}", Urgency.Soon, MorningDigest.Place, now));
             }
 
             await commands.Run(changes);

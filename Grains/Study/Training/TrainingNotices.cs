@@ -1,12 +1,8 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Queries;
 
 namespace Grains.Study;
-
-/// <summary>The names are stored; never rename one.</summary>
-public enum TrainingNoticeKind { Offered, Placed, Removed, Rescheduled, Cancelled, Expiring, Revoked, VisitCancelled }
 
 /// <summary>A notice about the class or base <paramref name="Subject"/>.</summary>
 [method: ExplicitConstructor]
@@ -34,12 +30,10 @@ public sealed class TrainingNotices(HubDatabase database) : IFeature
     /// <summary>Stores a notice for the people that <paramref name="members"/> selects inside the transaction.</summary>
     internal static Changes Store(TrainingNoticeKind kind, string subject, Sql members, DateTimeOffset now)
     {
-        var line = $"{Reasons.Training}/{now.ToUnixTimeMilliseconds()}";
+        var line = $"{TrainingNoticeTarget.Kind}/{now.ToUnixTimeMilliseconds()}";
+        Sql people = $"select id as member from member where id in ({members})";
         return new Changes()
-            .May($"""
-                insert into inbox (member, event, urgency, place, at, next_at)
-                select id, {line}, {Urgency.Soon}, {Word.Place}, {now}, {now} from member where id in ({members}) on conflict do nothing
-                """)
+            .May(InboxLines.Add(people, line, Urgency.Soon, Word.Place, now))
             .May($"""
                 insert into training_notice (member, subject, kind, at) select id, {subject}, {kind}, {now} from member where id in ({members})
                 on conflict (member, subject, kind) do update set at = excluded.at

@@ -1,4 +1,3 @@
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 
@@ -37,7 +36,7 @@ public sealed class BranchAuditService(
         var told = await database.Query<string>($"select member from office where node = {id} and role in {Oversight.CommitteeRoles} and ended_at is null");
         return refusal is not null ? refusal : told.Append(asked.Auditor!)
             .Aggregate(Oversight.Tell([id], asked.Auditor!), (all, member) =>
-                all.May(new Word(member, Urgency.Digest, now, Reasons.Audit).Line))
+                all.May(new Word(member, Urgency.Digest, now, AuditNoticeTarget.Kind).Line))
             .Must(Announced(audit, id, asked.Auditor!, asked.Day!.Value, by.Member, now)).May(AssessmentService.Settled(id))
             .Audit(BranchAuditActions.Announce, id, audit).Answer(audit);
     });

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Grains.Notifications;
 using Grains.Organisation;
 using Storage;
 
@@ -78,7 +77,7 @@ public sealed class BulletinService(
         foreach (var person in named.Where(it => before.FirstOrDefault(one => one.Member == it.Member) is not { } known || (isRewritten && known.Agreed == true)))
         {
             changes.Tell(person.Member, Notice, row.Id);
-            changes.May(new Word(person.Member, Urgency.Soon, now, Reasons.Bulletin).Line).May($"""
+            changes.May(new Word(person.Member, Urgency.Soon, now, BulletinNoticeTarget.Kind).Line).May($"""
                 insert into bulletin_name (bulletin, member, name, at) values ({row.Id}, {person.Member}, {person.Name}, {now})
                 on conflict (bulletin, member) do update set agreed = null, at = excluded.at
                 """);

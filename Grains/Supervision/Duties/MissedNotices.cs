@@ -23,9 +23,12 @@ internal static class MissedNotices
             .Select(it => (it.Is!.Node, Month: MonthOf(it.Is))).Distinct()
             .SelectMany(it => leaders.Acting(paths[it.Node]).Union(leaders.Above(paths[it.Node])), static (it, member) => (it.Node, it.Month, Member: member)).ToList();
         Sql once = $"on conflict do nothing";
-        changes.Insert($"duty_notice (node, month, member)", told, static it => $"{it.Node}, {it.Month.Id}, {it.Member}", once).Insert(
-            $"inbox (member, event, urgency, place, at, next_at)", told.DistinctBy(static it => (it.Member, it.Month)),
-            it => $"{it.Member}, {Event + it.Month.Id}, {Urgency.Digest}, {MorningDigest.Place}, {now}, {now}", once);
+        changes.Insert($"duty_notice (node, month, member)", told, static it => $"{it.Node}, {it.Month.Id}, {it.Member}", once);
+        foreach (var month in told.GroupBy(static notice => notice.Month.Id, static notice => notice.Member))
+        {
+            changes.Then(InboxLines.AddForEach(month.Distinct(), Event + month.Key, Urgency.Digest, MorningDigest.Place, now));
+        }
+
         foreach (var (node, month, _) in told.DistinctBy(static it => it.Node))
         {
             changes.May($"delete from duty_notice where node = {node} and month < {month.Previous.Id}");

@@ -4,9 +4,6 @@ using Storage.Queries;
 
 namespace Grains.Supervision;
 
-/// <summary>What a notice about a filing, a selection or an attestation says. Words of the protocol.</summary>
-public enum ContactNews { ContractFiled, ContractAnswered, Recommended, Examining, SelectionAnswered, ScoreAnswered, AttestationRevoked }
-
 [method: ExplicitConstructor]
 public sealed record ContactNotice(ContactNews News, string Id, string Title, DateTimeOffset At);
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Grains.Notifications;
 using Storage;
 using Storage.Queries;
 
@@ -80,7 +79,7 @@ public sealed class TaskReminders(CommandRunner commands, HubDatabase database, 
         };
         foreach (var member in told.Distinct())
         {
-            changes.May(new Word(member, Urgency.Digest, now, Reasons.Measure).Line).Tell(member, Oversight.Notice, it.Node)
+            changes.May(new Word(member, Urgency.Digest, now, TaskNoticeTarget.Kind).Line).Tell(member, Oversight.Notice, it.Node)
                 .May($"insert into task_reminder (member, measure, kind, deadline, at) values ({member}, {it.Id}, {kind}, {it.Deadline}, {now}) on conflict do nothing");
         }
 

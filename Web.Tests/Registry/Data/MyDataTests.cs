@@ -3,7 +3,6 @@ using System.Net;
 using System.Text.Json;
 using Dapper;
 using Grains.Core;
-using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Tests.Matrix;
@@ -37,6 +36,16 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         ["signed_text"] = "a text that an officer published for others: a document of the organisation",
     };
 
+    private IEnumerable<MyDataPart> Parts => hub.Services.GetRequiredService<MyDataQueries>().Parts;
+
+    [Fact]
+    public void No_two_parts_have_the_same_key_or_sheet()
+    {
+        var computed = hub.Services.GetServices<IComputedData>().ToArray();
+        Assert.Distinct(Parts.Select(static part => part.Key).Concat(computed.Select(static part => part.Key)));
+        Assert.Distinct(Parts.Select(static part => part.Title).Concat(computed.Select(static part => part.Title)));
+    }
+
     [Fact]
     public async Task The_two_files_hold_what_is_the_members_and_nothing_of_others()
     {
@@ -56,7 +65,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         Assert.Contains(json.GetProperty("looks").EnumerateArray(), static one => one.GetProperty("by").GetString() == Tenant.Officer.Name);
         Assert.Equal("Total", json.GetProperty("hours").EnumerateArray().Last().GetProperty("kind").GetString());
         Assert.Equal("test", json.GetProperty("sessions")[0].GetProperty("device").GetString());
-        foreach (var part in MyDataQueries.Parts)
+        foreach (var part in Parts)
         {
             Assert.Equal(JsonValueKind.Array, json.GetProperty(part.Key).ValueKind);
         }
@@ -71,7 +80,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         await zip.GetEntry("my-data.xlsx")!.Open().CopyToAsync(book);
         book.Position = 0;
         using var sheets = TableFile.Open(book);
-        Assert.Equal([.. MyDataQueries.Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
+        Assert.Equal([.. Parts.Select(static part => part.Title), "学时", "谁查看过", "各设备共用"], sheets.Tables.Select(static table => table.Sheet));
         Assert.Contains(Tenant.Member.Number, sheets.Tables[0].Rows.ElementAt(1).Cells);
     }
 
@@ -82,7 +91,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
         using var lease = await database.ReadAsync(CancellationToken.None);
         var tables = await lease.Connection.QueryAsync<(string Table, string Column)>(
             "select m.name, c.name from sqlite_master m join pragma_table_info(m.name) c where m.type = 'table'");
-        var covered = MyDataQueries.Parts.SelectMany(static part => part.Tables).Concat(LeftOut.Keys).ToHashSet();
+        var covered = Parts.SelectMany(static part => part.Tables).Concat(LeftOut.Keys).ToHashSet();
 
         Assert.Equal([], tables.Where(static pair => Speaking.Contains(pair.Column)).Select(static pair => pair.Table).Distinct().Except(covered));
     }
@@ -91,7 +100,7 @@ public sealed class MyDataTests(HubServer hub) : IClassFixture<HubServer>
     public async Task Every_part_can_be_read_on_this_database()
     {
         var query = hub.Services.GetRequiredService<MyDataQueries>();
-        foreach (var part in MyDataQueries.Parts)
+        foreach (var part in Parts)
         {
             await foreach (var row in query.ReadAsync(part, Tenant.Member.Id))
             {

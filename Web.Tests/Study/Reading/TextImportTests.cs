@@ -161,13 +161,13 @@ public sealed class TextImportTests
         byte[] exif = [0xFF, 0xE1, 0, 34, .. "Exif\0\0MM"u8, 0, 42, 0, 0, 0, 8, 0, 1, 1, 0x12, 0, 3, 0, 0, 0, 1, 0, 6, 0, 0, 0, 0, 0, 0];
         var photo = Noise(1_600, 800, SKEncodedImageFormat.Jpeg);
 
-        var small = SmallPicture.From([.. photo[..2], .. exif, .. photo[2..]])!;
+        var small = SmallPicture.From([.. photo[..2], .. exif, .. photo[2..]], ProseWriter.InItem)!;
 
         Assert.InRange(small.Jpeg.Length, 10_000, 100_000);
         Assert.Equal(2, (double)small.Height / small.Width, precision: 1);
         Assert.Equal(-1, small.Jpeg.AsSpan().IndexOf("Exif"u8));
-        Assert.Null(SmallPicture.From(photo[..5_000]));
-        Assert.Null(SmallPicture.From(Pictures.Png(30_000, 30_000)));
+        Assert.Null(SmallPicture.From(photo[..5_000], ProseWriter.InItem));
+        Assert.Null(SmallPicture.From(Pictures.Png(30_000, 30_000), ProseWriter.InItem));
     }
 
     [Fact]

@@ -1,9 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
-using Grains.Admin;
-using Grains.Organisation;
-using Grains.Study;
 using Storage;
 using Web.Core;
 
@@ -14,27 +11,19 @@ namespace Web.Registry;
 /// <c>my-data.xlsx</c>, a sheet a part, to read. Written row by row into a spool, so that it costs no memory.
 /// </summary>
 public sealed class MyDataFile(
-    MyDataQueries data, AuditQueries audit, Hours hours, IGrainFactory grains, HubCalendar calendar, TimeProvider clock, Spool spools) : IFeature
+    MyDataQueries data, IEnumerable<IComputedData> computed, HubCalendar calendar, TimeProvider clock, Spool spools) : IFeature
 {
-    private const int LooksMost = 10_000;
 
     public async Task WriteAsync(Stream stream, string member, CancellationToken cancellation)
     {
-        await grains.GetGrain<IReadingGrain>(member).StoreTotals();
-        object?[][] looks =
-        [
-            ["at", "by", "action", "what", "place"],
-            .. (await audit.LooksAtAsync(member, null, LooksMost, cancellation)).Select(static row => new object?[] { row.At, row.By, row.Action, row.What, row.Place }),
-        ];
-        object?[][] credited = [["year", "kind", "title", "at", "hours"], .. (await hours.History(member).ToListAsync(cancellation)).SelectMany(static it => Rows(it.Year, it))];
-        var own = Rows(await grains.GetGrain<IOwnStateGrain>(member).Read());
-        Part[] parts =
-        [
-            .. MyDataQueries.Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation))),
-            new("hours", "学时", credited.ToAsyncEnumerable),
-            new("looks", "谁查看过", looks.ToAsyncEnumerable),
-            new("own", "各设备共用", own.ToAsyncEnumerable),
-        ];
+        await data.Flush(member);
+        var parts = data.Parts.Select(part => new Part(part.Key, part.Title, () => data.ReadAsync(part, member, cancellation))).ToList();
+        foreach (var part in computed)
+        {
+            var rows = await part.Rows(member, cancellation);
+            parts.Add(new Part(part.Key, part.Title, rows.ToAsyncEnumerable));
+        }
+
         using var zip = new ZipArchive(stream, ZipArchiveMode.Create, leaveOpen: true);
         await using (var entry = zip.CreateEntry("my-data.json").Open())
         {
@@ -49,7 +38,7 @@ public sealed class MyDataFile(
         await spool.CopyToAsync(book, cancellation);
     }
 
-    private async Task WriteJsonAsync(Stream stream, Part[] parts, CancellationToken cancellation)
+    private async Task WriteJsonAsync(Stream stream, List<Part> parts, CancellationToken cancellation)
     {
         await using var writer = new Utf8JsonWriter(stream, new JsonWriterOptions
         {
@@ -81,7 +70,7 @@ public sealed class MyDataFile(
         writer.WriteEndObject();
     }
 
-    private async Task WriteBookAsync(Stream stream, Part[] parts)
+    private async Task WriteBookAsync(Stream stream, List<Part> parts)
     {
         using var book = new WorkbookWriter(stream, parts[0].Title);
         foreach (var part in parts)
@@ -99,23 +88,6 @@ public sealed class MyDataFile(
             }
         }
     }
-
-    private static object?[][] Rows(long number, YearHours year) =>
-    [
-        .. year.Figures.SelectMany(static it => it.Events).OrderBy(static it => it.At).Select(it => new object?[] { number, it.Kind, it.Title, it.At.ToUnixTimeMilliseconds(), it.Hours }),
-        .. year.Figures.Where(static it => it.Adjustment != 0).Select(it => new object?[] { number, it.Kind, "更正", null, it.Adjustment }),
-        [number, "Total", "全年合计", null, year.Hours],
-    ];
-
-    // What the member's devices share stands in no table that a part could read.
-    private static object?[][] Rows(OwnState own) =>
-    [
-        ["what", "place", "text", "at"],
-        .. own.Drafts.Select(static draft => new object?[] { "draft", draft.Place, draft.Text, draft.At.ToUnixTimeMilliseconds() }),
-        .. own.Muted.Select(static place => new object?[] { "muted", place, null, null }),
-        .. own.Read.Select(static mark => new object?[] { "read", mark.Place, mark.Seq.ToString(CultureInfo.InvariantCulture), null }),
-        ["points-seen", null, own.Points.ToString(CultureInfo.InvariantCulture), null],
-    ];
 
     private void Write(Utf8JsonWriter writer, string[] names, object?[] row)
     {

@@ -1,0 +1,17 @@
+namespace Grains.Admin;
+
+/// <summary>Who has looked at lists with the member on them.</summary>
+public sealed class LooksData(AuditQueries audit) : IFeature, IComputedData
+{
+    private const int LooksMost = 10_000;
+
+    public string Key => "looks";
+
+    public string Title => "谁查看过";
+
+    public async Task<object?[][]> Rows(string member, CancellationToken cancellation) =>
+        [
+            ["at", "by", "action", "what", "place"],
+            .. (await audit.LooksAtAsync(member, null, LooksMost, cancellation)).Select(static row => new object?[] { row.At, row.By, row.Action, row.What, row.Place }),
+        ];
+}

@@ -1,0 +1,13 @@
+namespace Grains.Cases;
+
+/// <summary>How many reports wait for a 纪检委员. The notice has no time of its own, and stays until they are opened.</summary>
+public sealed class DisclosureNoticeSource(DisclosureMatters disclosures) : IFeature, INoticeSource
+{
+    public bool KnowsUnread => true;
+
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var count = await disclosures.Unread(request.By, request.Now, cancellation);
+        return count > 0 ? [new NoticeView(NoticeKind.Sealed, "sealed", "", "", request.Now) { New = true, Title = $"{count}" }] : [];
+    }
+}

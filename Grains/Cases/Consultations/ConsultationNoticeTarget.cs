@@ -1,0 +1,25 @@
+using Grains.Organisation;
+using Storage;
+
+namespace Grains.Cases;
+
+/// <summary>Consultations that have an answer or wait for one.</summary>
+public sealed class ConsultationNoticeTarget : IFeature, INoticeTarget, IWaitingPlace
+{
+    public IEnumerable<NoticeCondition> Conditions => [new("q", static _ => IsInConsultation)];
+
+    public string Prefix => "q-";
+
+    public NoticeKind Kind => NoticeKind.Late;
+
+    public Sql Title(string member, DateTimeOffset now) => $"""
+        select q.subject from consultation q where q.id = i.place and q.waiting_since is not null
+            and {ThreadAccess.IsInSameHands(member, $"q.opened_at")}
+            and (q.member <> i.member or (q.stage = 'Overdue' and i.at > q.waiting_since))
+        """;
+
+    public string? Link(string place, string line, Urgency urgency) => place.StartsWith(Prefix, StringComparison.Ordinal) ? $"/ask/{place}" : null;
+
+    private static Sql IsInConsultation =>
+        $"{NoticeCondition.HoldsPost} or exists (select 1 from consultation q where q.id = i.place and q.member = i.member)";
+}

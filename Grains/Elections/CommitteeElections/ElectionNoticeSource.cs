@@ -1,0 +1,12 @@
+namespace Grains.Elections;
+
+/// <summary>News of elections and evaluations.</summary>
+public sealed class ElectionNoticeSource(ElectionNotices elections) : IFeature, INoticeSource
+{
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var news = await elections.Of(request.Member, request.Since, cancellation);
+        return news.Select(static notice =>
+                new NoticeView(NoticeKind.Election, notice.Subject, notice.Node, notice.NodeName, notice.At) { Election = notice.News });
+    }
+}

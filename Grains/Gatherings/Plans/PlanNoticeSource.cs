@@ -1,0 +1,14 @@
+namespace Grains.Gatherings;
+
+/// <summary>Invitations, cancellations, and answers to proposals for an agenda.</summary>
+public sealed class PlanNoticeSource(PlanQueries plans, AgendaProposals proposals) : IFeature, INoticeSource
+{
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var planned = await plans.Notices(request.Member, request.Now, cancellation);
+        var answered = await proposals.Answered(request.Member, request.Since);
+        return [.. planned.Select(static meeting =>
+                new NoticeView(meeting.CancelReason is null ? NoticeKind.Invited : NoticeKind.Cancelled, meeting.Id, "", "", meeting.At) { Title = meeting.Topic, OpensAt = meeting.OpensAt, Why = meeting.CancelReason }), .. answered.Select(static proposal =>
+                new NoticeView(NoticeKind.ProposalAnswered, $"{proposal.Gathering}/{proposal.Id}", "", "", proposal.DecidedAt!.Value) { Title = proposal.Title })];
+    }
+}

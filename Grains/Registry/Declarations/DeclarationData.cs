@@ -1,0 +1,11 @@
+namespace Grains.Registry;
+
+public sealed class DeclarationData : IFeature, IPersonalData
+{
+    public IEnumerable<MyDataPart> Parts => [Declarations];
+
+    private static MyDataPart Declarations => new("declarations", "身份申报", ["declaration"], """
+        select name, category, joined, region, place, employer, phone, note, at, state, answer, decided_at
+        from declaration where member = @Member order by at
+        """);
+}

@@ -1,0 +1,12 @@
+namespace Grains.Registry;
+
+/// <summary>An unanswered invitation to transfer in.</summary>
+public sealed class InvitationNoticeSource(Invitations invitations) : IFeature, INoticeSource
+{
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var invitation = request.By.Relation == Relation.Registered ? null : await invitations.Open(request.Member, request.Now, cancellation);
+        return invitation is { Answer: null } && invitation.At > request.Since
+            ? [new NoticeView(NoticeKind.TransferInvitation, invitation.Transfer, "", "", invitation.At) { Title = invitation.TargetName }] : [];
+    }
+}

@@ -1,0 +1,16 @@
+using Storage;
+
+namespace Grains.Study;
+
+/// <summary>Study items, replies below them, and the reminder to read.</summary>
+public sealed class StudyNoticeTarget : IFeature, INoticeTarget
+{
+    internal const string Unsigned = "sign";
+
+    public IEnumerable<NoticeCondition> Conditions => [new(Unsigned, static _ => ItemIsUnsigned)];
+
+    public string? Link(string place, string line, Urgency urgency) => place == ReadingReminders.Place ? "/" : Threads.IsStudyItem(place) ? $"/study/{(urgency == Urgency.Soon ? line : place)}" : null;
+
+    private static Sql ItemIsUnsigned =>
+        $"{NoticeCondition.HoldsPost} and exists (select 1 from study_item s where s.id = substr(i.event, 6) and s.signed_at is null)";
+}

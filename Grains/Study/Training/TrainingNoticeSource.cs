@@ -1,0 +1,12 @@
+namespace Grains.Study;
+
+/// <summary>News of classes, certificates and visits.</summary>
+public sealed class TrainingNoticeSource(TrainingNotices training) : IFeature, INoticeSource
+{
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var news = await training.Of(request.Member, request.Since, cancellation);
+        return news.Select(static notice =>
+                new NoticeView(NoticeKind.Training, $"{notice.Subject}/{notice.Kind}", "", "", notice.At) { Title = notice.Title, Training = notice.Kind });
+    }
+}

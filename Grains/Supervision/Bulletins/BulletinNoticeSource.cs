@@ -1,0 +1,12 @@
+namespace Grains.Supervision;
+
+/// <summary>Bulletins that would like to name the member.</summary>
+public sealed class BulletinNoticeSource(BulletinQueries bulletins) : IFeature, INoticeSource
+{
+    public async Task<IEnumerable<NoticeView>> Read(NoticeRequest request, CancellationToken cancellation)
+    {
+        var namings = await bulletins.Namings(request.Member);
+        return namings.Where(naming => naming.Agreed is null && naming.At > request.Since).Select(static naming =>
+                new NoticeView(NoticeKind.Naming, naming.Id, "", naming.NodeName, naming.At) { Title = naming.Title });
+    }
+}

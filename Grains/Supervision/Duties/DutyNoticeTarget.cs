@@ -1,0 +1,7 @@
+namespace Grains.Supervision;
+
+/// <summary>A missed duty concerns an officer only while they hold a post.</summary>
+public sealed class DutyNoticeTarget : IFeature, INoticeTarget
+{
+    public IEnumerable<NoticeCondition> Conditions => [new("missed", static _ => NoticeCondition.HoldsPost)];
+}

@@ -1,0 +1,15 @@
+using Grains.Notifications;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Web.Core;
+
+namespace Web.Notifications;
+
+/// <summary>What ended or was decided for the reader: the event <c>notice</c> says that it changed, this is how it is read back.</summary>
+[Tags("Offices")]
+public sealed class NoticeRoutes : IRoutes
+{
+    public void Map(IEndpointRouteBuilder api) =>
+        api.MapGet("/me/notices", async (Acting by, OwnNotices own, CancellationToken cancellation) => Answers.Ok(await own.Read(by, cancellation)));
+}
