@@ -74,7 +74,7 @@ internal static class OperatorCommand
     {
         if (refusal is not null)
         {
-            throw new CommandException(refusal == Rulebook.OperatorUnknown ? ExitCode.NoMember : ExitCode.BadOption, refusal.En);
+            throw new CommandException(refusal == OperatorRefusals.Unknown ? ExitCode.NoMember : ExitCode.BadOption, refusal.En);
         }
     }
 }

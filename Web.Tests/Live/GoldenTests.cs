@@ -119,7 +119,7 @@ public sealed class GoldenTests
         ["bye"] = static () => string.Concat(ByeCode.All.Select(static code => FakeOutlet.Text(Events.Bye(code, 1_234)))),
         ["answer-ack"] = static () => Answer(new Ack(null, 7, At, "c-1")),
         ["answer-reflection"] = static () => string.Concat(Enum.GetValues<Worth>().Select(static worth => Answer(new Ack(null, 7, At, "c-1", worth)))),
-        ["answer-refused"] = static () => Answer(new Ack(Rulebook.PostTooFast, ClientId: "c-1")),
+        ["answer-refused"] = static () => Answer(new Ack(PostRefusals.TooFast, ClientId: "c-1")),
         ["answer-joined-snapshot"] = static () => Answer(new Joined { Seat = Seat(), You = new(true, true, false, At) { Voted = [new("p-1", [1]), new("p-2", null)], WhyMuted = "离题", Reacted = [new(3, "👍")], Appealed = [2] }, Epoch = "e1", Head = 2, Snapshot = Snapshot() }),
         ["answer-joined-resumed"] = static () => Answer(new Joined
         {

@@ -59,7 +59,7 @@ public sealed class ActivityHub(
         {
             if (await relays.Open(gathering) is not { } relay)
             {
-                return new Joined { Refusal = Rulebook.NotOpen };
+                return new Joined { Refusal = GatheringRefusals.NotOpen };
             }
 
             if (await relay.Join(me, you, epoch, lastSeq, watching) is { } joined)
@@ -82,7 +82,7 @@ public sealed class ActivityHub(
         var me = Me();
         if (!Shape.Id(gathering) || me.Seats.Take(gathering) is not { } seat)
         {
-            return new Done(Rulebook.NotInside);
+            return new Done(GatheringRefusals.NotInside);
         }
 
         relays.Find(gathering)?.Leave(seat);
@@ -94,7 +94,7 @@ public sealed class ActivityHub(
     {
         if (message is null || !Shape.ClientId(message.ClientId) || !AskShape.Picture(message.Picture) || !AskShape.Clip(message.Clip) || !AskShape.Extras(gathering, message))
         {
-            return new Ack(Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : Rulebook.PostClientId, ClientId: message?.ClientId);
+            return new Ack(Shape.ClientId(message?.ClientId) ? Rulebook.Invalid : PostRefusals.ClientId, ClientId: message?.ClientId);
         }
 
         var started = time.GetTimestamp();
@@ -113,7 +113,7 @@ public sealed class ActivityHub(
         var file = message.File is { } media ? await pictures.FileAsync(gathering!, Me().Member, media, Context.ConnectionAborted) : null;
         if (message.File is not null && file is null)
         {
-            return new Ack(Rulebook.PostFile, ClientId: message.ClientId);
+            return new Ack(PostRefusals.File, ClientId: message.ClientId);
         }
 
         DateTimeOffset? until = message.Until is { } last ? DateTimeOffset.FromUnixTimeMilliseconds(last) : null;
@@ -193,7 +193,7 @@ public sealed class ActivityHub(
     public async Task<IHubAnswer> PreparePoll(string? gathering, PollAsk? poll) =>
         AskShape.Poll(poll) is { } form
             ? await Command(gathering, me => new PreparePoll(me, form))
-            : new Ack(Rulebook.PollForm);
+            : new Ack(PollRefusals.Form);
 
     public Task<IHubAnswer> DropPoll(string? gathering, string? poll) => Command(gathering, me => new DropPoll(me, Shape.Short(poll)));
     public Task<IHubAnswer> OpenPoll(string? gathering, string? poll) => Command(gathering, me => new OpenPoll(me, Shape.Short(poll)));
@@ -226,7 +226,7 @@ public sealed class ActivityHub(
         var me = Me();
         if (!Shape.Id(gathering) || me.Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
         {
-            return new Done(Rulebook.NotInside);
+            return new Done(GatheringRefusals.NotInside);
         }
 
         var actor = await actors.Of(me);
@@ -273,7 +273,7 @@ public sealed class ActivityHub(
     {
         if (!Shape.Id(gathering) || Me().Seats.Find(gathering) is not { } seat || relays.Find(gathering) is not { } relay)
         {
-            return new Replayed { Refusal = Rulebook.NotInside };
+            return new Replayed { Refusal = GatheringRefusals.NotInside };
         }
 
         return await relay.Replay(seat, after, Math.Clamp(count, 1, ReplayMost)) ?? new Replayed { Refusal = Rulebook.NotFound };
@@ -281,7 +281,7 @@ public sealed class ActivityHub(
 
     /// <summary>A command that its sender named, so that sent again it is done once.</summary>
     private Task<IHubAnswer> Once(string? gathering, string? clientId, Func<Actor, string, RoomCommand> command, bool inside = false) =>
-        Shape.ClientId(clientId) ? Command(gathering, me => command(me, clientId), clientId, inside) : Task.FromResult<IHubAnswer>(new Ack(Rulebook.PostClientId, ClientId: clientId));
+        Shape.ClientId(clientId) ? Command(gathering, me => command(me, clientId), clientId, inside) : Task.FromResult<IHubAnswer>(new Ack(PostRefusals.ClientId, ClientId: clientId));
 
     private async Task<IHubAnswer> Command(string? gathering, Func<Actor, RoomCommand> command, string? clientId = null, bool inside = false)
     {
@@ -294,7 +294,7 @@ public sealed class ActivityHub(
         // Below a study item and in a topic, whoever may read it is in.
         if (inside && !ThreadDoors.IsThread(gathering) && me.Seats.Find(gathering) is null)
         {
-            return new Ack(Rulebook.NotInside, ClientId: clientId);
+            return new Ack(GatheringRefusals.NotInside, ClientId: clientId);
         }
 
         using var activity = LiveMeter.Source.StartActivity("command");

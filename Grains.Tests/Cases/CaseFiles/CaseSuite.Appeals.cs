@@ -19,7 +19,7 @@ public abstract partial class CaseSuite
         var filed = await ViewAsync(id);
         Assert.Equal(("机关", "钱纪检", EndOf(10, 13), EndOf(11, 29)), (filed.Summary.NodeName, filed.Summary.Officer, filed.Summary.NextAt, filed.DueAt));
         Assert.Null(await _cases.Open(CaseCaller.Of(_secretary), id));
-        Assert.Equal(Rulebook.CaseTaken, await TryAsync(_above, id, CaseStep.Accept));
+        Assert.Equal(CaseRefusals.Taken, await TryAsync(_above, id, CaseStep.Accept));
 
         MoveTo(10, 12);
         await TakeAsync(_inspector, id, CaseStep.Accept);
@@ -28,7 +28,7 @@ public abstract partial class CaseSuite
         await TakeAsync(_member, id, CaseStep.Write, "没有听我说");
 
         Assert.Equal("explained", (await ViewAsync(id)).Summary.Parts[0].Outcome);
-        Assert.Equal(Rulebook.CaseDeskOnly, await TryAsync(_secretary, id, CaseStep.Answer));
+        Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_secretary, id, CaseStep.Answer));
         Assert.Null(await _cases.Open(CaseCaller.Of(_deputy), id));
     }
 
@@ -61,7 +61,7 @@ public abstract partial class CaseSuite
         var id = await AppealAsync(DecisionKind.Other, names: "钱纪检");
 
         Assert.Equal(["赵书记"], (await ViewAsync(id)).Officers.Select(static it => it.Name));
-        Assert.Equal(Rulebook.CaseNoDesk, (await Appeals.File(_member, Typed(DecisionKind.Other, _root, "吴副书记"))).Refusal);
+        Assert.Equal(CaseRefusals.NoDesk, (await Appeals.File(_member, Typed(DecisionKind.Other, _root, "吴副书记"))).Refusal);
     }
 
     [Theory]
@@ -149,7 +149,7 @@ public abstract partial class CaseSuite
 
         await TakeAsync(_member, id, CaseStep.Write, "还有赵书记");
         Assert.Equal((false, true, due), (await SeesAsync(_above, id), await SeesAsync(_top, id), (await ViewAsync(id)).DueAt));
-        Assert.Equal(Rulebook.CaseNoDesk, await TryAsync(_member, id, CaseStep.Write, "孙书记和吴副书记也一样"));
+        Assert.Equal(CaseRefusals.NoDesk, await TryAsync(_member, id, CaseStep.Write, "孙书记和吴副书记也一样"));
     }
 
     [Fact]
@@ -159,7 +159,7 @@ public abstract partial class CaseSuite
         var id = IdOf(await corrections.File(_member.Member, new FileCorrection(NewId, CorrectionField.Hours, null, "李 书记故意少记", "2026/lesson")));
 
         Assert.False(CorrectionService.Shows(_secretary, (await corrections.Below(_branch.Path, open: true, default)).Single()));
-        Assert.Equal(Rulebook.CorrectionNamed, (await corrections.Decide(_secretary, id, new DecideCorrection(NewId, false, "没有记录", null))).Refusal);
+        Assert.Equal(CorrectionRefusals.Named, (await corrections.Decide(_secretary, id, new DecideCorrection(NewId, false, "没有记录", null))).Refusal);
         IdOf(await corrections.Decide(_deputy, id, new DecideCorrection(NewId, false, "没有记录", null)));
     }
 
@@ -177,7 +177,7 @@ public abstract partial class CaseSuite
 
         var line = (await corrections.Below(_root.Path, open: true, default)).Single();
         Assert.Equal([_top], new[] { _secretary, _above, colleague, _top }.Where(it => CorrectionService.Shows(it, line)));
-        Assert.Equal(Rulebook.CorrectionAbove, (await RefuseAsync(colleague, again)).Refusal);
+        Assert.Equal(RightRefusals.CorrectionAbove, (await RefuseAsync(colleague, again)).Refusal);
         Assert.Contains(await ((IDesk)corrections).Waits(_top, Now, default), it => it.Id == again);
         IdOf(await RefuseAsync(_top, again));
         Assert.Equal((before, before), ((await AuditAsync(colleague, _committee, "correction")).Count, (await AuditAsync(_above, _root, "correction")).Count));
@@ -191,11 +191,11 @@ public abstract partial class CaseSuite
         await TakeAsync(_inspector, sanction, CaseStep.Accept);
         await TakeAsync(_inspector, other, CaseStep.Accept);
 
-        Assert.Equal(Rulebook.CaseText, await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "")));
+        Assert.Equal(CaseRefusals.Text, await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "")));
         Assert.Null(await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "需要外调")));
 
-        Assert.Equal(Rulebook.AppealExtend, await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "再延")));
-        Assert.Equal(Rulebook.AppealExtend, await Appeals.Extend(_inspector, sanction, new AppealOrder(NewId, "需要外调")));
+        Assert.Equal(AppealRefusals.Extend, await Appeals.Extend(_inspector, other, new AppealOrder(NewId, "再延")));
+        Assert.Equal(AppealRefusals.Extend, await Appeals.Extend(_inspector, sanction, new AppealOrder(NewId, "需要外调")));
         Assert.Equal((EndOf(12, 30), EndOf(12, 29)), ((await ViewAsync(sanction)).DueAt, (await ViewAsync(other)).DueAt));
     }
 
@@ -211,8 +211,8 @@ public abstract partial class CaseSuite
         await AnswerAsync(_top, early, "changed");
         MoveTo(10, 31, 0, 1);
 
-        Assert.Equal(Rulebook.CaseMovedOn, await TryAsync(_member, early, CaseStep.Raise, "还是不服"));
-        Assert.Equal(Rulebook.CaseMovedOn, await TryAsync(_member, late, CaseStep.Raise, "不服"));
+        Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_member, early, CaseStep.Raise, "还是不服"));
+        Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_member, late, CaseStep.Raise, "不服"));
     }
 
     [Fact]
@@ -229,7 +229,7 @@ public abstract partial class CaseSuite
 
         Assert.Null(await _cases.Take(CaseCaller.Of(_top), id, annul));
         Assert.Equal(Role.Deputy, Assert.Single((await AnewAsync(_deputy)).Offices).Role);
-        Assert.Equal(Rulebook.AppealAnnulled, await TryAsync(_top, id, CaseStep.Answer, answer: Written with { Outcome = "upheld" }));
+        Assert.Equal(AppealRefusals.Annulled, await TryAsync(_top, id, CaseStep.Answer, answer: Written with { Outcome = "upheld" }));
     }
 
     [Fact]
@@ -261,7 +261,7 @@ public abstract partial class CaseSuite
         Assert.Equal([DecisionKind.Card, DecisionKind.Correction], await hub.AnnulAllAsync(_member));
 
         Assert.Equal(CardState.Requested, (await cards.OfMember(_member.Member)).Single().State);
-        Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "还是不行", null))).Refusal);
+        Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(_secretary, correction, new DecideCorrection(NewId, false, "还是不行", null))).Refusal);
         IdOf(await corrections.Decide(_deputy, correction, new DecideCorrection(NewId, true, null, null)));
     }
 

@@ -48,7 +48,7 @@ public abstract partial class CaseSuite
         var id = await FileAsync();
         await AnswerAsync(_secretary, id);
         MoveTo(11, 17);
-        Assert.Equal(Rulebook.CaseMovedOn, await TryAsync(_member, id, CaseStep.Unsolved));
+        Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_member, id, CaseStep.Unsolved));
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public abstract partial class CaseSuite
     {
         var id = await FileAsync(Filing(at: _root));
         await TakeAsync(_topDeputy, id, CaseStep.Accept);
-        Assert.Equal(Rulebook.CaseTaken, await TryAsync(_top, id, CaseStep.Answer));
+        Assert.Equal(CaseRefusals.Taken, await TryAsync(_top, id, CaseStep.Answer));
 
         await WakeAsync(10, 11);
 
@@ -130,8 +130,8 @@ public abstract partial class CaseSuite
     {
         var (limits, asked) = (Get<CaseLimits>(), new SetCaseLimit(NewId, CaseLimit.Mediation, 45, new DateOnly(2026, 10, 1), "党委会决定"));
 
-        Assert.Equal(Rulebook.PolicyOnly, await limits.Set(_above, asked));
-        Assert.Equal(Rulebook.CaseLimitValues, await limits.Set(_top, asked with { Starts = new DateOnly(2026, 9, 30) }));
+        Assert.Equal(RightRefusals.PolicyOnly, await limits.Set(_above, asked));
+        Assert.Equal(CaseRefusals.LimitValues, await limits.Set(_top, asked with { Starts = new DateOnly(2026, 9, 30) }));
         Assert.Null(await limits.Set(_top, asked));
 
         Assert.Equal((Limit.CalendarDays(90), Limit.CalendarDays(45)), (await limits.Of(CaseLimit.Mediation, Now), await limits.Of(CaseLimit.Mediation, Now.AddDays(1))));

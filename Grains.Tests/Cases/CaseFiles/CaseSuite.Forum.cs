@@ -23,7 +23,7 @@ public abstract partial class CaseSuite
         for (var to = 1; to <= 5; to++)
         {
             MoveTo(9, 30, 11, to);
-            Assert.Equal(to == 5 ? Rulebook.PostDepth : null, await JudgeAsync(wide, new Post(_member, NewId, "七点半正好赶上送孩子上学，冬天路滑也不用摸黑出门，我们组都赞成", to, null)));
+            Assert.Equal(to == 5 ? PostRefusals.Depth : null, await JudgeAsync(wide, new Post(_member, NewId, "七点半正好赶上送孩子上学，冬天路滑也不用摸黑出门，我们组都赞成", to, null)));
         }
 
         MoveTo(9, 30, 12);
@@ -38,7 +38,7 @@ public abstract partial class CaseSuite
         var id = IdOf(await Topics.Open(_member, new OpenTopic(NewId, _branch.Id, "值班表", "谁来排")));
         Assert.Null(await JudgeAsync(id, new Flag(_inspector with { Path = _branch.Path }, 1, "不妥")));
         Assert.True(await WaitsAsync(_secretary));
-        Assert.Equal(Rulebook.OfficerOnly, await JudgeAsync(id, new Hide(_member, 1, "不妥")));
+        Assert.Equal(RightRefusals.OfficerOnly, await JudgeAsync(id, new Hide(_member, 1, "不妥")));
         MoveTo(11, 2);
         Assert.Null(await JudgeAsync(id, new Hide(_secretary, 1, "与支部无关")));
         Assert.Empty((await Topics.List(_deputy, null)).Items);
@@ -46,12 +46,12 @@ public abstract partial class CaseSuite
         Assert.Single(await Get<ModerationNoticeSource>().Hidden(_member.Member, Now.AddDays(-1), default));
 
         Assert.Null(await JudgeAsync(id, new Appeal(_member, 1, "就是支部的事")));
-        Assert.Equal(Rulebook.AppealSameOfficer, await JudgeAsync(id, new DecideAppeal(_secretary, 1, true, "")));
+        Assert.Equal(ModerationRefusals.AppealSameOfficer, await JudgeAsync(id, new DecideAppeal(_secretary, 1, true, "")));
         Assert.True(await WaitsAsync(_deputy));
         MoveTo(11, 6);
         await Get<LateAppeals>().Wake(hub.Grains, Now, default);
         Assert.Equal((false, true), (await WaitsAsync(_deputy), await WaitsAsync(_above)));
-        Assert.Equal(Rulebook.AppealAbove, await JudgeAsync(id, new DecideAppeal(_deputy, 1, true, "")));
+        Assert.Equal(ModerationRefusals.AppealAbove, await JudgeAsync(id, new DecideAppeal(_deputy, 1, true, "")));
         Assert.Null(await JudgeAsync(id, new DecideAppeal(_above, 1, true, "")));
         Assert.Equal("值班表", Assert.Single((await Topics.List(_deputy, null)).Items).Title);
 

@@ -18,10 +18,10 @@ public abstract partial class CaseSuite
         Assert.Null(await StepAsync(_above, id, new(NewId, MediationStep.Visit, "家里急用钱", MediationKind.First, null, null, new DateOnly(2026, 9, 30), null, null)));
         await TakeAsync(_member, id, CaseStep.Write, "请按合同算");
         Assert.Null(await _cases.Take(Employer, id, new TakeCaseStep(NewId, CaseStep.Write, "最多给五千", MediationKind.Second, null, null)));
-        Assert.Equal(Rulebook.CaseReaders, await TryAsync(_member, id, CaseStep.Write, "冒充", MediationKind.Second));
-        Assert.Equal(Rulebook.MediationNames, await TryAsync(_above, id, CaseStep.Write, "王小明同意面谈"));
-        Assert.Equal(Rulebook.MediationNames, await TryAsync(_above, id, CaseStep.Write, "王　小明同意面谈"));
-        Assert.Equal(Rulebook.MediationNames, await StepAsync(_above, id, MediationStep.Propose, "付给王小明四千"));
+        Assert.Equal(CaseRefusals.Readers, await TryAsync(_member, id, CaseStep.Write, "冒充", MediationKind.Second));
+        Assert.Equal(MediationRefusals.Names, await TryAsync(_above, id, CaseStep.Write, "王小明同意面谈"));
+        Assert.Equal(MediationRefusals.Names, await TryAsync(_above, id, CaseStep.Write, "王　小明同意面谈"));
+        Assert.Equal(MediationRefusals.Names, await StepAsync(_above, id, MediationStep.Propose, "付给王小明四千"));
 
         var read = CaseView.Of((await _cases.Open(Employer, id))!);
         Assert.Equal(["请按合同算", "最多给五千"], read.Entries.Select(static it => it.Text).Where(static it => it != ""));
@@ -29,7 +29,7 @@ public abstract partial class CaseSuite
         Assert.Equal(["九月的加班费没有发", "底线是三千", "2026-09-30\n家里急用钱", "请按合同算"], (await ViewAsync(id)).Entries.Select(static it => it.Text).Where(static it => it != ""));
         Assert.Null(await _cases.Open(CaseCaller.Of(_secretary), id));
 
-        Assert.Equal(Rulebook.MediationSideOnly, await StepAsync(_above, id, MediationStep.Name));
+        Assert.Equal(MediationRefusals.SideOnly, await StepAsync(_above, id, MediationStep.Name));
         Assert.Null(await StepAsync(_member, id, MediationStep.Name));
         Assert.Contains(CaseView.Of((await _cases.Open(Employer, id))!).Parties, static it => it.Name == "王小明");
     }
@@ -65,7 +65,7 @@ public abstract partial class CaseSuite
     public async Task A_liaison_is_an_officer_a_group_leader_or_an_instructor_and_a_side_named_by_title_does_not_mediate()
     {
         var raise = new RaiseMediation(NewId, _committee.Id, "漏水", "楼上漏水", null, "陈先生", "赵书记", null);
-        Assert.Equal(Rulebook.OfficerOnly, (await Mediations.Raise(_member, raise)).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await Mediations.Raise(_member, raise)).Refusal);
         foreach (var liaison in await PeopleAsync(("冯组长", _branch, Role.GroupLeader), ("蒋指导", _branch, Role.Instructor), ("沈组织", _branch, Role.Organisation)))
         {
             var id = IdOf(await Mediations.Raise(liaison, raise with { RequestId = NewId, Second = "老赵" }));
@@ -80,7 +80,7 @@ public abstract partial class CaseSuite
         Assert.Null(await StepAsync(_member, alone, MediationStep.Extend));
         Assert.Null(await StepAsync(_member, both, MediationStep.Extend));
         Assert.Null(await Mediations.Take(Employer, both, Step(MediationStep.Extend)));
-        Assert.Equal(Rulebook.CaseMovedOn, await StepAsync(_member, both, MediationStep.Extend));
+        Assert.Equal(CaseRefusals.MovedOn, await StepAsync(_member, both, MediationStep.Extend));
         Assert.Equal((EndOf(12, 29), EndOf(12, 29).AddDays(30)), ((await ViewAsync(alone)).DueAt, (await ViewAsync(both)).DueAt));
 
         await WakeAsync(12, 30);
@@ -98,8 +98,8 @@ public abstract partial class CaseSuite
         Assert.Null(await StepAsync(_above, id, Step(MediationStep.Propose, "补发三千") with { Dates = [new(new DateOnly(2026, 10, 12), "付三千")] }));
         Assert.Null(await Mediations.Take(Employer, id, Step(MediationStep.Accept) with { Version = 1 }));
         Assert.Null(await StepAsync(_member, id, Step(MediationStep.Propose, "补发四千") with { Dates = [new(new DateOnly(2026, 10, 20), "付四千")] }));
-        Assert.Equal(Rulebook.AccordChanged, await Mediations.Take(Employer, id, Step(MediationStep.Accept) with { Version = 1 }));
-        Assert.Equal(Rulebook.MediationSideOnly, await StepAsync(_above, id, Step(MediationStep.Accept) with { Version = 2 }));
+        Assert.Equal(CaseRefusals.AccordChanged, await Mediations.Take(Employer, id, Step(MediationStep.Accept) with { Version = 1 }));
+        Assert.Equal(MediationRefusals.SideOnly, await StepAsync(_above, id, Step(MediationStep.Accept) with { Version = 2 }));
         Assert.Null((await ViewAsync(id)).Summary.Ending);
 
         Assert.Null(await Mediations.Take(Employer, id, Step(MediationStep.Accept) with { Version = 2 }));
@@ -120,14 +120,14 @@ public abstract partial class CaseSuite
     public async Task A_secretary_raises_a_mediation_for_others_and_invites_a_member_by_account_for_good()
     {
         var asked = new RaiseMediation(NewId, _branch.Id, "楼道堆物", "两家吵了几次", null, "王小明", "周副书记", null);
-        Assert.Equal(Rulebook.OfficerOnly, (await Mediations.Raise(_member, asked)).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await Mediations.Raise(_member, asked)).Refusal);
         var id = IdOf(await Mediations.Raise(_secretary, asked));
         Assert.Equal(("李书记", false), ((await ViewAsync(id, _secretary)).Summary.Officer, await SeesAsync(_deputy, id)));
 
         var invite = Step(MediationStep.Invite) with { Side = MediationKind.First, Member = _deputy.Member };
-        Assert.Equal(Rulebook.MediationInvite, await StepAsync(_secretary, id, invite));
+        Assert.Equal(MediationRefusals.Invite, await StepAsync(_secretary, id, invite));
         Assert.Null(await StepAsync(_secretary, id, invite with { Member = _member.Member }));
-        Assert.Equal(Rulebook.MediationInvite, await Mediations.Take(CaseCaller.Of(_secretary), id, invite with { RequestId = NewId, Member = null }, NewId));
+        Assert.Equal(MediationRefusals.Invite, await Mediations.Take(CaseCaller.Of(_secretary), id, invite with { RequestId = NewId, Member = null }, NewId));
 
         Assert.True(await ViewAsync(id) is { Summary.IsMine: true } view && view.Entries.All(static it => it.Text == ""));
         Assert.Null(await StepAsync(_member, id, MediationStep.End));

@@ -30,8 +30,8 @@ public abstract partial class CaseSuite
         await EndOfficeAsync(_above, _secretary);
 
         Assert.Equal(["D", "赵书记", "C", "A", "B", "孙书记"], (await Get<PeerCards>().List(reader, industry, 0))!.Items.Select(static it => it.Name));
-        Assert.Equal(Rulebook.PeerCardFields, await Get<PeerCards>().Set(reader, new SetPeerCard(NewId, new PeerCard(PeerLevel.Branch, "物流", ["1", "2", "3", "4", "5", "6"], []))));
-        Assert.Equal(Rulebook.PeerSecretaryOnly, await Get<PeerCards>().Set(_deputy, new SetPeerCard(NewId, null)));
+        Assert.Equal(PeerRefusals.CardFields, await Get<PeerCards>().Set(reader, new SetPeerCard(NewId, new PeerCard(PeerLevel.Branch, "物流", ["1", "2", "3", "4", "5", "6"], []))));
+        Assert.Equal(PeerRefusals.SecretaryOnly, await Get<PeerCards>().Set(_deputy, new SetPeerCard(NewId, null)));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public abstract partial class CaseSuite
     {
         var (refused, unanswered, accepted) = (await AskPeerAsync(), await AskPeerAsync(), await AskPeerAsync());
         Assert.Equal(EndOf(10, 13), (await ViewAsync(refused, _above)).DueAt);
-        Assert.Equal(Rulebook.CaseMovedOn, await JointAsync(_secretary, accepted, JointStep.Yes));
+        Assert.Equal(CaseRefusals.MovedOn, await JointAsync(_secretary, accepted, JointStep.Yes));
         Assert.Null(await JointAsync(_above, refused, JointStep.No));
         Assert.Null(await JointAsync(_above, accepted, JointStep.Yes));
 
@@ -73,7 +73,7 @@ public abstract partial class CaseSuite
             var id = await AskPeerAsync();
             Assert.Null(await JointAsync(_above, id, JointStep.Yes));
             Assert.Null(await JointAsync(_above, id, JointStep.Propose));
-            Assert.Equal(Rulebook.CaseMovedOn, await JointAsync(_above, id, JointStep.Accept));
+            Assert.Equal(CaseRefusals.MovedOn, await JointAsync(_above, id, JointStep.Accept));
             Assert.Null(await JointAsync(_secretary, id, JointStep.Accept));
             Assert.Null(nth == 1 ? null : await JointAsync(_secretary, id, JointStep.Helpful));
 

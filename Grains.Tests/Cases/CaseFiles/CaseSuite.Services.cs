@@ -21,7 +21,7 @@ public abstract partial class CaseSuite
         Assert.Null(await SayAsync(bodies[0], id, PartAnswer.Yes));
         MoveTo(10, 13);
         Assert.Null(await SayAsync(bodies[1], id, PartAnswer.YesIf, "喷淋头不得遮挡"));
-        Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
+        Assert.Equal(ServiceRefusals.PartsDisagree, await DecideAsync(id));
         MoveTo(10, 14, 16, 30);
         Assert.Null(await SayAsync(bodies[2], id, PartAnswer.Yes));
         Assert.Null(await DecideAsync(id));
@@ -29,7 +29,7 @@ public abstract partial class CaseSuite
         Assert.Equal((2, 3), await Broker.Read(CaseCaller.Of(_member), id) is { } read ? (read.AnsweredOn, read.Days) : default);
         Assert.Equal("同意办理\n消防：喷淋头不得遮挡", (await RequestAsync(id)).Answers.Single().Decision);
         Assert.Empty((await Get<AgencyParts>().Of(bodies[0])).Parts);
-        Assert.Equal(Rulebook.CaseMovedOn, await SayAsync(bodies[0], id, PartAnswer.No, "改主意了"));
+        Assert.Equal(CaseRefusals.MovedOn, await SayAsync(bodies[0], id, PartAnswer.No, "改主意了"));
     }
 
     [Fact]
@@ -40,14 +40,14 @@ public abstract partial class CaseSuite
         Assert.Null(await SayAsync(bodies[0], id, null, "几点进场？"));
         Assert.Null(await StepAsync(_above, id, CaseStep.Write, "晚上七点", bodies[0].Agency));
         Assert.Null(await StepAsync(_member, id, CaseStep.Write, "谢谢", Readers.All));
-        Assert.Equal(Rulebook.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王小明", bodies[0].Agency));
-        Assert.Equal(Rulebook.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王 小明", bodies[0].Agency));
-        Assert.Equal(Rulebook.PartNamed, await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸")));
+        Assert.Equal(ServiceRefusals.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王小明", bodies[0].Agency));
+        Assert.Equal(ServiceRefusals.PartNamed, await StepAsync(_above, id, CaseStep.Write, "请联系王 小明", bodies[0].Agency));
+        Assert.Equal(ServiceRefusals.PartNamed, await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "王小明改了图纸")));
 
         var part = Assert.Single((await Get<AgencyParts>().Of(bodies[0])).Parts);
         Assert.Equal(["三层加隔断", "几点进场？", "晚上七点"], part.Texts.Select(static it => it.Text));
         Assert.Null(part.Filer);
-        Assert.Equal(Rulebook.CaseFilerOnly, await Broker.Name(CaseCaller.Of(_above), id, new NameFiler(NewId, true)));
+        Assert.Equal(CaseRefusals.FilerOnly, await Broker.Name(CaseCaller.Of(_above), id, new NameFiler(NewId, true)));
         Assert.Null(await Broker.Name(CaseCaller.Of(_member), id, new NameFiler(NewId, true)));
         Assert.Equal("王小明", (await Get<AgencyParts>().Of(bodies[0])).Parts[0].Filer);
         Assert.Equal(Rulebook.NotFound, await SayAsync(await ListAsync("税务"), id, PartAnswer.Yes));
@@ -59,20 +59,20 @@ public abstract partial class CaseSuite
         var (id, bodies) = await BrokerPermitAsync();
         Assert.Null(await SayAsync(bodies[0], id, PartAnswer.Yes));
         Assert.Null(await SayAsync(bodies[2], id, PartAnswer.Yes));
-        Assert.Equal(Rulebook.PartAnswer, await SayAsync(bodies[1], id, PartAnswer.No));
+        Assert.Equal(ServiceRefusals.PartAnswer, await SayAsync(bodies[1], id, PartAnswer.No));
         Assert.Null(await SayAsync(bodies[1], id, PartAnswer.No, "通道太窄"));
 
-        Assert.Equal(Rulebook.PartAnswered, await DropAsync(id, bodies[1]));
+        Assert.Equal(ServiceRefusals.PartAnswered, await DropAsync(id, bodies[1]));
         Assert.Null(await Broker.Send(_above, id, new SendParts(NewId, [bodies[1].Agency], "通道已加宽")));
-        Assert.Equal(Rulebook.PartAnswered, await DropAsync(id, bodies[1]));
-        Assert.Equal(Rulebook.PartRefused, await SayAsync(bodies[1], id, PartAnswer.NotOurs, "找街道"));
-        Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
+        Assert.Equal(ServiceRefusals.PartAnswered, await DropAsync(id, bodies[1]));
+        Assert.Equal(ServiceRefusals.PartRefused, await SayAsync(bodies[1], id, PartAnswer.NotOurs, "找街道"));
+        Assert.Equal(ServiceRefusals.PartsDisagree, await DecideAsync(id));
 
         var call = new EnterPartAnswer(NewId, bodies[1].Agency, PartAnswer.Yes, null, "杨科长", Now.ToUnixTimeMilliseconds());
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { Who = " " }));
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() }));
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() }));
-        Assert.Equal(Rulebook.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddSeconds(-50).ToUnixTimeMilliseconds() }));
+        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { Who = " " }));
+        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddMinutes(5).ToUnixTimeMilliseconds() }));
+        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddHours(-1).ToUnixTimeMilliseconds() }));
+        Assert.Equal(ServiceRefusals.PartCall, await Broker.Enter(_above, id, call with { At = Now.AddSeconds(-50).ToUnixTimeMilliseconds() }));
         Assert.Null(await Broker.Enter(_above, id, call));
         Assert.Contains((await RequestAsync(id)).Entries, static it => it.Text == "消防 杨科长，2026-09-30 09:10");
         Assert.Null(await DecideAsync(id));
@@ -84,10 +84,10 @@ public abstract partial class CaseSuite
         var (id, bodies) = await BrokerPermitAsync();
         Assert.Null(await SayAsync(bodies[0], id, PartAnswer.Yes));
         Assert.Null(await SayAsync(bodies[1], id, PartAnswer.NotOurs, "找街道"));
-        Assert.Equal(Rulebook.CaseText, await DropAsync(id, bodies[2], ""));
+        Assert.Equal(CaseRefusals.Text, await DropAsync(id, bodies[2], ""));
         Assert.Null(await DropAsync(id, bodies[2]));
-        Assert.Equal(Rulebook.CaseMovedOn, await SayAsync(bodies[2], id, PartAnswer.Yes));
-        Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
+        Assert.Equal(CaseRefusals.MovedOn, await SayAsync(bodies[2], id, PartAnswer.Yes));
+        Assert.Equal(ServiceRefusals.PartsDisagree, await DecideAsync(id));
 
         var street = await ListAsync("街道");
         Assert.Null(await Broker.Send(_above, id, new SendParts(NewId, [street.Agency], "三层加隔断")));
@@ -105,7 +105,7 @@ public abstract partial class CaseSuite
 
         foreach (var approval in new[] { "同意", "「同 意」", "经研究，原则同意施工", "材料齐全\n予以批准" })
         {
-            Assert.Equal(Rulebook.PartsDisagree, await InformAsync(approval));
+            Assert.Equal(ServiceRefusals.PartsDisagree, await InformAsync(approval));
         }
 
         Assert.Null(await InformAsync("物业同意，消防不同意。加宽通道，同意后再施工"));
@@ -116,8 +116,8 @@ public abstract partial class CaseSuite
     {
         var (id, bodies) = await BrokerPermitAsync();
         Assert.Null(await DropAsync(id, bodies[0]) ?? await DropAsync(id, bodies[1]) ?? await DropAsync(id, bodies[2]));
-        Assert.Equal(Rulebook.PartsDisagree, await DecideAsync(id));
-        Assert.Equal(Rulebook.PartsDisagree, await ApproveUnaskedAsync(AgencyKind.Agency));
+        Assert.Equal(ServiceRefusals.PartsDisagree, await DecideAsync(id));
+        Assert.Equal(ServiceRefusals.PartsDisagree, await ApproveUnaskedAsync(AgencyKind.Agency));
         Assert.Null(await ApproveUnaskedAsync(AgencyKind.Desk));
 
         async Task<Refusal?> ApproveUnaskedAsync(AgencyKind kind)
@@ -138,8 +138,8 @@ public abstract partial class CaseSuite
             more.Add(IdOf(await Get<AgencyService>().Add(_above, new AddAgency(NewId, _committee.Id, AgencyKind.Agency, $"部门{more.Count}"))));
         }
 
-        Assert.Equal(Rulebook.PartAgencies, await Broker.Send(_above, id, new SendParts(NewId, [.. more], "请审核")));
-        Assert.Equal(Rulebook.CaseTaken, await Broker.Send(_inspector, id, new SendParts(NewId, [more[0]], "请审核")));
+        Assert.Equal(ServiceRefusals.PartAgencies, await Broker.Send(_above, id, new SendParts(NewId, [.. more], "请审核")));
+        Assert.Equal(CaseRefusals.Taken, await Broker.Send(_inspector, id, new SendParts(NewId, [more[0]], "请审核")));
         Assert.Null(await Broker.Send(_above, id, new SendParts(NewId, [.. more.Skip(1)], "请审核")));
         LinkedContact[] all = [.. bodies, .. more.Skip(1).Select(agency => bodies[0] with { Agency = agency })];
         Assert.All(await Task.WhenAll(all.Select(it => SayAsync(it, id, PartAnswer.Yes))), Assert.Null);
@@ -151,7 +151,7 @@ public abstract partial class CaseSuite
     {
         var (body, agencies, links) = (await ListAsync("物业"), Get<AgencyService>(), Get<AgencyLinks>());
         var (first, second) = (NewId, NewId);
-        Assert.Equal(Rulebook.AgencyKeeper, await agencies.Link(_secretary, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
+        Assert.Equal(AgencyRefusals.Keeper, await agencies.Link(_secretary, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
         Assert.Null(await agencies.Link(_above, body.Agency, NewId, body.Id, CaseCaller.SecretOf(first)));
         Assert.Equal(body with { LinkedBy = _above.Member }, await links.Find(first));
         Assert.Null((await Get<AgencyDirectory>().For(_member)).Agencies[0].Contacts[0].LinkedAt);
@@ -171,7 +171,7 @@ public abstract partial class CaseSuite
     {
         var code = NewId;
         var asked = Asking(await OfferAsync(await ListAsync("公安"), "居住证")) with { Visitor = new CounterVisitor("陈先生", "13800000000", null) { Secret = CaseCaller.SecretOf(code) } };
-        Assert.Equal(Rulebook.ServiceCounter, (await Get<ServiceRequests>().File(_member, asked)).Refusal);
+        Assert.Equal(ServiceRefusals.Counter, (await Get<ServiceRequests>().File(_member, asked)).Refusal);
 
         var id = IdOf(await Get<ServiceRequests>().File(_above, asked));
         Assert.Equal(id, IdOf(await Get<ServiceRequests>().File(_above, asked with { RequestId = NewId })));
@@ -186,7 +186,7 @@ public abstract partial class CaseSuite
         var service = await OfferAsync(await ListAsync("讲师团", AgencyKind.Unit), "党课");
         Assert.Empty((await Get<AgencyDirectory>().For(_member)).Agencies);
         Assert.Equal(Rulebook.NotFound, (await Get<ServiceRequests>().File(_top, Asking(service))).Refusal);
-        Assert.Equal(Rulebook.ServiceUnit, (await Get<ServiceRequests>().File(_secretary, Asking(service) with { Unit = _root.Id })).Refusal);
+        Assert.Equal(ServiceRefusals.Unit, (await Get<ServiceRequests>().File(_secretary, Asking(service) with { Unit = _root.Id })).Refusal);
 
         var summary = (await RequestAsync(IdOf(await Get<ServiceRequests>().File(_secretary, Asking(service))), _above)).Summary;
         Assert.Equal(("党课 · 人事", "机关"), (summary.Subject, summary.NodeName));

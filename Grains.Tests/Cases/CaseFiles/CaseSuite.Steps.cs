@@ -10,17 +10,17 @@ public abstract partial class CaseSuite
     public async Task An_answer_is_complete_and_is_amended_only_by_a_new_version()
     {
         var id = await FileAsync();
-        Assert.Equal(Rulebook.CaseMovedOn, await TryAsync(_secretary, id, CaseStep.Answer));
+        Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_secretary, id, CaseStep.Answer));
         await TakeAsync(_secretary, id, CaseStep.Accept);
-        Assert.Equal(Rulebook.CaseAnswer, await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Rule = " " }));
-        Assert.Equal(Rulebook.CaseDeskOnly, await TryAsync(_member, id, CaseStep.Answer));
+        Assert.Equal(CaseRefusals.Answer, await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Rule = " " }));
+        Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_member, id, CaseStep.Answer));
 
         await AnswerAsync(_secretary, id);
         Assert.Null(await TryAsync(_secretary, id, CaseStep.Answer, answer: Written with { Decision = "下周一办理" }));
 
         Assert.Equal([(1, "同意办理", "李书记"), (2, "下周一办理", "李书记")], (await ViewAsync(id)).Answers.Select(static it => (it.Version, it.Decision, it.OfficerName)));
-        Assert.Equal(Rulebook.CaseMovedOn, await TryAsync(_member, id, CaseStep.Withdraw));
-        Assert.Equal(Rulebook.CaseFilerOnly, await TryAsync(_secretary, id, CaseStep.Solved));
+        Assert.Equal(CaseRefusals.MovedOn, await TryAsync(_member, id, CaseStep.Withdraw));
+        Assert.Equal(CaseRefusals.FilerOnly, await TryAsync(_secretary, id, CaseStep.Solved));
         await TakeAsync(_member, id, CaseStep.Solved);
         Assert.Equal(CaseEnding.Solved, (await ViewAsync(id)).Summary.Ending);
     }
@@ -30,8 +30,8 @@ public abstract partial class CaseSuite
     {
         var id = await FileAsync();
 
-        Assert.Equal(Rulebook.CaseDecline, await TryAsync(_secretary, id, CaseStep.Decline));
-        Assert.Equal(Rulebook.CaseDecline, await _cases.Take(CaseCaller.Of(_secretary), id, new TakeCaseStep(NewId, CaseStep.Decline, "不归我们管", null, null, null)));
+        Assert.Equal(CaseRefusals.Decline, await TryAsync(_secretary, id, CaseStep.Decline));
+        Assert.Equal(CaseRefusals.Decline, await _cases.Take(CaseCaller.Of(_secretary), id, new TakeCaseStep(NewId, CaseStep.Decline, "不归我们管", null, null, null)));
         await TakeAsync(_secretary, id, CaseStep.Decline, "不归我们管");
 
         var view = await ViewAsync(id);
@@ -62,7 +62,7 @@ public abstract partial class CaseSuite
 
         var refusals = await Task.WhenAll(TryAsync(_secretary, id, CaseStep.Accept), TryAsync(_deputy, id, CaseStep.Accept));
 
-        Assert.Equal(Rulebook.CaseTaken, Assert.Single(refusals, static it => it is not null));
+        Assert.Equal(CaseRefusals.Taken, Assert.Single(refusals, static it => it is not null));
         var view = await ViewAsync(id);
         Assert.Equal((refusals[0] is null ? "李书记" : "周副书记", EndOf(10, 10)), (view.Summary.Officer, view.DueAt));
     }
@@ -86,10 +86,10 @@ public abstract partial class CaseSuite
         var own = await FileAsync(by: _secretary);
         var naming = await FileAsync(Filing(text: "李书记和周副书记都不签字"));
 
-        Assert.Equal(Rulebook.CaseDeskOnly, await TryAsync(_secretary, own, CaseStep.Accept));
+        Assert.Equal(CaseRefusals.DeskOnly, await TryAsync(_secretary, own, CaseStep.Accept));
         Assert.Equal((false, true), (await SeesAsync(_secretary, own), await SeesAsync(_deputy, own)));
         Assert.Equal((false, true), (await SeesAsync(_secretary, naming), await SeesAsync(_above, naming)));
-        Assert.Equal(Rulebook.CaseNoDesk, (await TryFileAsync(Filing(at: _root, text: "孙书记、吴副书记"))).Refusal);
+        Assert.Equal(CaseRefusals.NoDesk, (await TryFileAsync(Filing(at: _root, text: "孙书记、吴副书记"))).Refusal);
     }
 
     [Fact]
@@ -114,9 +114,9 @@ public abstract partial class CaseSuite
         var more = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => TryFileAsync(Filing())));
 
         Assert.Equal(IdOf(twice[0]), IdOf(twice[1]));
-        Assert.Equal((4, 4), (more.Count(static it => it.Refusal is null), more.Count(static it => it.Refusal == Rulebook.CasesOpen)));
+        Assert.Equal((4, 4), (more.Count(static it => it.Refusal is null), more.Count(static it => it.Refusal == CaseRefusals.CasesOpen)));
         await TakeAsync(_member, twice[0].Result, CaseStep.Withdraw);
-        Assert.Equal(Rulebook.CaseText, (await TryFileAsync(Filing(text: new string('长', 4_001)))).Refusal);
+        Assert.Equal(CaseRefusals.Text, (await TryFileAsync(Filing(text: new string('长', 4_001)))).Refusal);
         await FileAsync(Filing(text: new string('长', 4_000)));
     }
 
@@ -134,7 +134,7 @@ public abstract partial class CaseSuite
         await TakeAsync(_member, id, CaseStep.Write, "背靠背", CaseParty.Filer);
         await TakeAsync(_secretary, id, CaseStep.Write, "内部", Readers.Desk);
         await TakeAsync(_secretary, id, CaseStep.Write, "给企业", other.Side);
-        Assert.Equal(Rulebook.CaseReaders, await TryAsync(_member, id, CaseStep.Write, "冒充", other.Side));
+        Assert.Equal(CaseRefusals.Readers, await TryAsync(_member, id, CaseStep.Write, "冒充", other.Side));
         await AnswerAsync(_secretary, id);
 
         var (employer, agency) = (CaseView.Of((await _cases.Open(CaseCaller.For(other.Side), id))!), CaseView.Of((await _cases.Open(CaseCaller.For("fire"), id))!));

@@ -32,8 +32,8 @@ public abstract partial class CaseSuite
         var id = await SuggestAsync(_member, "食堂晚上多开半小时");
         Assert.Equal(("周副书记", EndOf(10, 27)), ((await ViewAsync(id)).Summary.Officer, (await ViewAsync(id)).DueAt));
         await TakeAsync(_deputy, id, CaseStep.Accept);
-        Assert.Equal(Rulebook.CaseAnswer, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "declined", Findings = "" }));
-        Assert.Equal(Rulebook.CasePromise, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned" }));
+        Assert.Equal(CaseRefusals.Answer, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "declined", Findings = "" }));
+        Assert.Equal(CaseRefusals.Promise, await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned" }));
         Assert.Null(await TryAsync(_deputy, id, CaseStep.Answer, answer: Written with { Outcome = "planned", Day = new DateOnly(2026, 11, 20) }));
 
         await WakeAsync(11, 20);
@@ -93,11 +93,11 @@ public abstract partial class CaseSuite
         Assert.Null(await Suggestions.Follow(follower, later, new FollowSuggestion(NewId, true)));
         Assert.Null(await Suggestions.Follow(_deputy, later, new FollowSuggestion(NewId, true)));
 
-        Assert.Equal(Rulebook.CaseDeskOnly, await Suggestions.Merge(second, later, new MergeSuggestion(NewId, earlier)));
-        Assert.Equal(Rulebook.SuggestionMerge, await Suggestions.Merge(_deputy, earlier, new MergeSuggestion(NewId, later)));
+        Assert.Equal(CaseRefusals.DeskOnly, await Suggestions.Merge(second, later, new MergeSuggestion(NewId, earlier)));
+        Assert.Equal(SuggestionRefusals.Merge, await Suggestions.Merge(_deputy, earlier, new MergeSuggestion(NewId, later)));
         Assert.Null(await Suggestions.Merge(_deputy, later, new MergeSuggestion(NewId, earlier)));
         Assert.DoesNotContain(CaseStep.Withdraw, (await ViewAsync(earlier, _member)).May);
-        Assert.Equal(Rulebook.SuggestionShared, await TryAsync(_member, earlier, CaseStep.Withdraw));
+        Assert.Equal(SuggestionRefusals.Shared, await TryAsync(_member, earlier, CaseStep.Withdraw));
         await AnswerAsync(_deputy, earlier, "done");
 
         Assert.Equal(CaseEnding.Merged, (await ViewAsync(later, second)).Summary.Ending);

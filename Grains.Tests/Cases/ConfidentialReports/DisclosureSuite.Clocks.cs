@@ -13,15 +13,15 @@ public abstract partial class DisclosureSuite
         var id = await FileAsync(code: code);
         Assert.Equal(new DateOnly(2026, 11, 9), (await ListAsync(_organsReader)).Own[0].Due);
         Assert.Equal(new DateOnly(2026, 11, 23), (await Box.Open(code))!.Due);
-        Assert.Equal(Rulebook.DisclosureState, await DoAsync(id, DeskAct.End));
+        Assert.Equal(DisclosureRefusals.State, await DoAsync(id, DeskAct.End));
         Assert.Null(await DoAsync(id, DeskAct.Accept, request: "r-twice"));
         Assert.Null(await DoAsync(id, DeskAct.Accept, request: "r-twice"));
-        Assert.Equal(Rulebook.DisclosureState, await DoAsync(id, DeskAct.Decline, "不归我们管"));
+        Assert.Equal(DisclosureRefusals.State, await DoAsync(id, DeskAct.Decline, "不归我们管"));
 
         _clock.Advance(TimeSpan.FromDays(28));
         Assert.Null(await DoAsync(id, DeskAct.End));
         Assert.Equal(new DateOnly(2026, 12, 21), (await Box.Open(code))!.Due);
-        Assert.Equal(Rulebook.DisclosureText, await DoAsync(id, DeskAct.Answer));
+        Assert.Equal(DisclosureRefusals.Text, await DoAsync(id, DeskAct.Answer));
         Assert.Null(await DoAsync(id, DeskAct.Answer, "属实，已退款"));
         var own = (await Box.Open(code))!;
         Assert.Equal((DisclosureState.Answered, "属实，已退款", 4), (own.State, own.Texts[^1].Text, own.Texts.Length));
@@ -45,7 +45,7 @@ public abstract partial class DisclosureSuite
         _clock.Advance(TimeSpan.FromDays(21));
         using var reading = await UnlockAsync(_groupReader);
         Assert.Empty(await WaitsAsync(_groupReader));
-        Assert.Equal(Rulebook.DisclosureState, await Desk.TakeOver(reading, id));
+        Assert.Equal(DisclosureRefusals.State, await Desk.TakeOver(reading, id));
         _clock.Advance(TimeSpan.FromDays(1));
         Assert.Single(await WaitsAsync(_groupReader));
         Assert.Null(await Desk.TakeOver(reading, id));
@@ -59,18 +59,18 @@ public abstract partial class DisclosureSuite
         var (first, second) = (await FileAsync(), await FileAsync());
         var beside = await ReaderAsync("纪五", _factory, _factory);
         await ReaderAsync("纪六", _finance, _personnel);
-        Assert.Equal(Rulebook.DisclosureBarred, await DoAsync(first, DeskAct.PassOn, node: _personnel.Id));
-        Assert.Equal(Rulebook.DisclosureBarred, await DoAsync(first, DeskAct.PassOn, body: "人事"));
-        Assert.Equal(Rulebook.DisclosureNoDesk, await DoAsync(first, DeskAct.PassOn, node: _finance.Id));
+        Assert.Equal(DisclosureRefusals.Barred, await DoAsync(first, DeskAct.PassOn, node: _personnel.Id));
+        Assert.Equal(DisclosureRefusals.Barred, await DoAsync(first, DeskAct.PassOn, body: "人事"));
+        Assert.Equal(DisclosureRefusals.NoDesk, await DoAsync(first, DeskAct.PassOn, node: _finance.Id));
         Assert.Null(await DoAsync(first, DeskAct.PassOn, node: _factory.Id));
         Assert.Equal(first, Assert.Single((await ListAsync(beside)).Own).Id);
         Assert.Equal(second, Assert.Single((await ListAsync(_organsReader)).Own).Id);
 
         await PostAsync(_accused, _factory, Role.Instructor);
-        Assert.Equal(Rulebook.DisclosureBarred, await DoAsync(second, DeskAct.PassOn, node: _factory.Id));
-        Assert.Equal(Rulebook.DisclosureSheet, await DoAsync(second, DeskAct.PassOn, body: "区市场监管局"));
-        Assert.Equal(Rulebook.DisclosureQuoted, await DoAsync(second, DeskAct.Sheet, $"据反映：{Said}"));
-        Assert.Equal(Rulebook.DisclosureQuoted, await DoAsync(second, DeskAct.Sheet, "郝仁反映有虚报"));
+        Assert.Equal(DisclosureRefusals.Barred, await DoAsync(second, DeskAct.PassOn, node: _factory.Id));
+        Assert.Equal(DisclosureRefusals.Sheet, await DoAsync(second, DeskAct.PassOn, body: "区市场监管局"));
+        Assert.Equal(DisclosureRefusals.Quoted, await DoAsync(second, DeskAct.Sheet, $"据反映：{Said}"));
+        Assert.Equal(DisclosureRefusals.Quoted, await DoAsync(second, DeskAct.Sheet, "郝仁反映有虚报"));
         Assert.Null(await DoAsync(second, DeskAct.Sheet, "核查人事支部十一月活动经费"));
         Assert.Null(await DoAsync(second, DeskAct.PassOn, body: "区市场监管局"));
     }
@@ -84,7 +84,7 @@ public abstract partial class DisclosureSuite
         Assert.Null(await DoAsync(id, DeskAct.Decline, "请向劳动监察反映"));
         var secretary = await ActorAsync(await OfficerAsync("甄书记", _factory, _group, Role.Secretary));
         var shorter = new SetDisclosurePolicy("r-1", 0, 2, 1, "试行", "党委会决议", new DateOnly(2026, 11, 2));
-        Assert.Equal(Rulebook.DisclosurePolicy, await Get<DisclosurePolicies>().Set(secretary, shorter));
+        Assert.Equal(DisclosureRefusals.Policy, await Get<DisclosurePolicies>().Set(secretary, shorter));
         Assert.Null(await Get<DisclosurePolicies>().Set(secretary, shorter with { Since = new DateOnly(2026, 11, 3) }));
         for (var nth = 0; nth < 3; nth++)
         {

@@ -126,8 +126,8 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
 
         Assert.Null(await SendAsync(Code(), _personnel.Id, ["贾书记", "老贾", "甄书记"]));
         Assert.Null(await SendAsync(Code(), _finance.Id, ["甄主任"]));
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _personnel.Id, ["甄主任"]));
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _finance.Id, ["甄委员"]));
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), _personnel.Id, ["甄主任"]));
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), _finance.Id, ["甄委员"]));
     }
 
     [Fact]
@@ -200,13 +200,13 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
     {
         var secretary = await OfficerAsync("甄书记", _factory, _group, Role.Secretary);
         await Get<ReaderKeys>().Set(secretary.Id, "s", Passphrase, null, false);
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _personnel.Id, ["纪一", "纪二"]));
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _personnel.Id, ["甄书记"]));
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), _group.Id, []));
-        Assert.Equal(Rulebook.DisclosureNoReader, await SendAsync(Code(), null, ["甄书记"]));
-        Assert.Contains("12388", Rulebook.DisclosureNoReader.Zh, StringComparison.Ordinal);
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), _personnel.Id, ["纪一", "纪二"]));
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), _personnel.Id, ["甄书记"]));
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), _group.Id, []));
+        Assert.Equal(DisclosureRefusals.NoReader, await SendAsync(Code(), null, ["甄书记"]));
+        Assert.Contains("12388", DisclosureRefusals.NoReader.Zh, StringComparison.Ordinal);
         Assert.Equal(0, await Database.First<long>($"select count(*) from disclosure"));
-        Assert.Equal(Rulebook.DisclosureWhom, await SendAsync(Code(), _personnel.Id, ["一", "二", "三", "四", "五", "六"]));
+        Assert.Equal(DisclosureRefusals.Whom, await SendAsync(Code(), _personnel.Id, ["一", "二", "三", "四", "五", "六"]));
     }
 
     [Fact]
@@ -325,7 +325,7 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
         }
 
         Assert.Null(await Box.AddPicture(code, [0]));
-        Assert.Equal(Rulebook.DisclosurePictures, await Box.AddPicture(code, [20]));
+        Assert.Equal(DisclosureRefusals.Pictures, await Box.AddPicture(code, [20]));
         Assert.Null(await Box.Open(Code()));
     }
 
@@ -345,10 +345,10 @@ public abstract partial class DisclosureSuite(DatabaseFixture fixture) : IAsyncL
             Assert.Equal(open, reading is not null);
         }
 
-        Assert.Equal(Rulebook.DisclosurePassphrase, (await keys.Set(reader.Member, "s", "another", Code(), false)).Item1);
+        Assert.Equal(DisclosureRefusals.Passphrase, (await keys.Set(reader.Member, "s", "another", Code(), false)).Item1);
         using var recovered = await keys.Resume(reader, "s", (await keys.Set(reader.Member, "s", "another", recovery, false)).Item2!.Token);
         Assert.NotNull((await Desk.Open(recovered!, id)).Item2);
-        Assert.Equal(Rulebook.DisclosurePassphrase, (await keys.Set(reader.Member, "s", "a third", recovery, false)).Item1);
+        Assert.Equal(DisclosureRefusals.Passphrase, (await keys.Set(reader.Member, "s", "a third", recovery, false)).Item1);
 
         Assert.Null((await keys.Set(reader.Member, "s", Passphrase, null, anew: true)).Item1);
         await SeesNothingAsync(_organsReader);

@@ -22,7 +22,7 @@ public abstract partial class CaseSuite
         Assert.Empty(await AlertedAsync(id, 10, 17, 11, 59));
         Assert.Equal(new[] { _secretary.Member, _deputy.Member }.Order(), await AlertedAsync(id, 10, 17, 12));
         Assert.Empty(await AlertedAsync(id, 10, 17, 19, 59));
-        Assert.Equal(Rulebook.ConsultationInTime, await SubmitAsync(id, new ChooseAfterWait(_member, true, null, null)));
+        Assert.Equal(ConsultationRefusals.InTime, await SubmitAsync(id, new ChooseAfterWait(_member, true, null, null)));
         Assert.Equal((null, 0), ((await Questions.Open(_member, id, default))!.HasChosen, await Questions.LateBelow(_above, Now)));
 
         Assert.Equal([_member.Member], await AlertedAsync(id, 10, 17, 20));
@@ -40,7 +40,7 @@ public abstract partial class CaseSuite
     {
         var id = await QuestionAsync();
         await AlertedAsync(id, 10, 1, 9, 10);
-        Assert.Equal(Rulebook.ConsultationMemberOnly, await SubmitAsync(id, new ChooseAfterWait(_secretary, true, null, null)));
+        Assert.Equal(ConsultationRefusals.MemberOnly, await SubmitAsync(id, new ChooseAfterWait(_secretary, true, null, null)));
         Assert.All(await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => SubmitAsync(id, new ChooseAfterWait(_member, true, null, written)))), Assert.Null);
 
         var above = Assert.Single(await Questions.OfDesk([_committee.Id], _above.Member, closed: false));
@@ -60,7 +60,7 @@ public abstract partial class CaseSuite
         MoveTo(9, 30, 10);
         Assert.Null(await SubmitAsync(id, new TakeInHand(_deputy)));
         Assert.Null(await SubmitAsync(id, new ReferToServices(_deputy)));
-        Assert.Equal(Rulebook.ConsultationUnanswered, await SubmitAsync(id, new Settle(_deputy)));
+        Assert.Equal(ConsultationRefusals.Unanswered, await SubmitAsync(id, new Settle(_deputy)));
         await AlertedAsync(id, 9, 30, 17, 59);
         Assert.Equal(_deputy.Member, (await Questions.Find(id))!.Officer);
 
@@ -78,7 +78,7 @@ public abstract partial class CaseSuite
     {
         var duty = Get<DeskDuty>();
         MoveTo(10, 14, 23);
-        Assert.Equal(Rulebook.DeskRotaOfficers, await duty.SetRota(_secretary, _branch.Id, new SetDeskRota(NewId, [_above.Member])));
+        Assert.Equal(ConsultationRefusals.DeskRotaOfficers, await duty.SetRota(_secretary, _branch.Id, new SetDeskRota(NewId, [_above.Member])));
         Assert.Null(await duty.SetRota(_secretary, _branch.Id, new SetDeskRota(NewId, [_deputy.Member, _secretary.Member])));
         var id = await QuestionAsync();
         Assert.Equal([_deputy.Member], await AlertedAsync(id, 10, 14, 23));
@@ -96,8 +96,8 @@ public abstract partial class CaseSuite
     public async Task Desk_hours_are_versioned_and_hold_from_their_day()
     {
         var (duty, hours) = (Get<DeskDuty>(), new SetDeskHours(NewId, 8, 20, new DateOnly(2027, 9, 1), "集团党委会纪要"));
-        Assert.Equal(Rulebook.PolicyOnly, await duty.SetHours(_above, hours));
-        Assert.Equal(Rulebook.DeskHours, await duty.SetHours(_top, hours with { Starts = new DateOnly(2026, 9, 30) }));
+        Assert.Equal(RightRefusals.PolicyOnly, await duty.SetHours(_above, hours));
+        Assert.Equal(ConsultationRefusals.DeskHours, await duty.SetHours(_top, hours with { Starts = new DateOnly(2026, 9, 30) }));
         Assert.Null(await duty.SetHours(_top, hours));
 
         var starts = Calendar.At(hours.Starts!.Value, TimeOnly.MinValue);

@@ -18,14 +18,14 @@ public abstract partial class CaseSuite
         var device = await Core.Node.UpAsync(hub.Grains, newcomer.Member);
         Assert.False(await ReadsQuestionAsync(newcomer, id));
         Assert.Equal(Rulebook.NotFound, await SubmitAsync(id, new TakeInHand(newcomer)));
-        Assert.Equal(Rulebook.ConsultationOfficer, await SubmitAsync(id, new HandOver(_secretary, newcomer.Member)));
+        Assert.Equal(ConsultationRefusals.Officer, await SubmitAsync(id, new HandOver(_secretary, newcomer.Member)));
         Assert.Null(await SubmitAsync(id, new Say(_member, NewId, "还有一事", null)));
         await device.HeardNothingAsync();
         Assert.Equal(newcomer.Member, Assert.Single((await Questions.Parties((await Questions.Find(id))!, Now)).Newcomers).Member);
 
         var sharing = Get<ConsultationSharing>();
-        Assert.Equal(Rulebook.ConsultationMemberOnly, await sharing.Share(_secretary, id, new(NewId, newcomer.Member)));
-        Assert.Equal(Rulebook.ConsultationReader, await sharing.Share(_member, id, new(NewId, _above.Member)));
+        Assert.Equal(ConsultationRefusals.MemberOnly, await sharing.Share(_secretary, id, new(NewId, newcomer.Member)));
+        Assert.Equal(ConsultationRefusals.Reader, await sharing.Share(_member, id, new(NewId, _above.Member)));
         Assert.Null(await sharing.Share(_member, id, new(NewId, newcomer.Member)));
         Assert.Equal((true, false), (await ReadsQuestionAsync(newcomer, id), await ReadsQuestionAsync(newcomer, other)));
         Assert.True(await ReadsQuestionAsync(newcomer, await QuestionAsync()));
@@ -42,7 +42,7 @@ public abstract partial class CaseSuite
         var (later, filed) = (await QuestionAsync(), await FileAsync());
         Assert.Equal((false, false, false), await OpensAsync());
         var (refusal, _) = await Get<ReaderKeys>().Set(invented.Member, "session", "a long enough passphrase", null, anew: false);
-        Assert.Equal(Rulebook.DisclosureUnconfirmed, refusal);
+        Assert.Equal(DisclosureRefusals.Unconfirmed, refusal);
 
         await ConfirmAccountAsync(invented, _secretary);
         Assert.Equal((false, true, true), await OpensAsync());

@@ -1,4 +1,5 @@
 using Grains.Core;
+using Grains.Registry;
 using Grains.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -15,8 +16,8 @@ public sealed class TwinTests(SqliteGrains hub) : IClassFixture<SqliteGrains>
         Assert.Null(await Send(async _ =>
         {
             Assert.Null(await Send(static _ => Task.FromResult(new Changes())));
-            return Rulebook.TransferRunning;
+            return TransferRefusals.Running;
         }));
-        Assert.Equal(Rulebook.TransferRunning, await commands.Run("m-1", "another", "something", static _ => Task.FromResult<Changes>(Rulebook.TransferRunning)));
+        Assert.Equal(TransferRefusals.Running, await commands.Run("m-1", "another", "something", static _ => Task.FromResult<Changes>(TransferRefusals.Running)));
     }
 }

@@ -30,7 +30,7 @@ public sealed class RegistrationNumberTests
             {
                 if (digit != Good[i])
                 {
-                    Assert.Same(Rulebook.NumberCheck, RegistrationNumber.Parse(Good[..i] + digit + Good[(i + 1)..], out _));
+                    Assert.Same(RightRefusals.NumberCheck, RegistrationNumber.Parse(Good[..i] + digit + Good[(i + 1)..], out _));
                 }
             }
         }
@@ -47,7 +47,7 @@ public sealed class RegistrationNumberTests
                 if (good[i] != good[i + 1])
                 {
                     var swapped = good[..i] + good[i + 1] + good[i] + good[(i + 2)..];
-                    Assert.Same(Rulebook.NumberCheck, RegistrationNumber.Parse(swapped, out _));
+                    Assert.Same(RightRefusals.NumberCheck, RegistrationNumber.Parse(swapped, out _));
                 }
             }
         }
@@ -68,7 +68,7 @@ public sealed class RegistrationNumberTests
     [InlineData("11010820160700004２x")]
     [InlineData("11010820160700004234567")]
     public void Another_shape_is_refused_as_such(string? typed) =>
-        Assert.Same(Rulebook.NumberShape, RegistrationNumber.Parse(typed, out _));
+        Assert.Same(RightRefusals.NumberShape, RegistrationNumber.Parse(typed, out _));
 
     [Theory]
     [InlineData(99999, 2016, 7, 1)]

@@ -83,7 +83,7 @@ public abstract partial class DuesSuite
         Assert.Equal(DuesState.Overdue, (await _scene.MonthAsync(member)).State);
 
         _scene.SetClock("2027-01-01");
-        Assert.Equal(Rulebook.DuesConsent, await _scene.Dues.TakeCash(Branch.Finance, member.Member, new(NewId(), June, 50_00)));
+        Assert.Equal(DuesRefusals.Consent, await _scene.Dues.TakeCash(Branch.Finance, member.Member, new(NewId(), June, 50_00)));
         Done(await DecideAsync(Branch.Secretary, await AskAsync(member, new(NewId(), DuesRequestKind.Late))));
         await _scene.CashAsync(member, 50_00);
     }
@@ -96,7 +96,7 @@ public abstract partial class DuesSuite
     public async Task Relief_goes_to_the_branch_and_then_the_committee_and_nobody_decides_their_own(int quarters, long fen)
     {
         var deputy = await _scene.MemberAsync(roles: Role.Deputy);
-        Assert.Equal(Rulebook.DuesPeriod, await _scene.Get<DuesRequests>().Ask(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病")));
+        Assert.Equal(DuesRefusals.Period, await _scene.Get<DuesRequests>().Ask(deputy, new(NewId(), DuesRequestKind.Relief, June, 13, quarters, "生病")));
         var relief = await AskAsync(deputy, new(NewId(), DuesRequestKind.Relief, June, 1, quarters, "生病"));
         Assert.Equal((Rulebook.NotFound, Rulebook.NotFound), (await DecideAsync(deputy, relief), await DecideAsync(Committee.Secretary, relief)));
         Done(await DecideAsync(Branch.Secretary, relief));
@@ -184,7 +184,7 @@ public abstract partial class DuesSuite
         Assert.True(await _scene.WorklistAsync(both) is { Cash: [], Requests: [] });
         Done(await DecideAsync(Branch.Secretary, objection));
         _scene.SetClock("2026-07-11 00:00");
-        Assert.Equal(Rulebook.DuesDispute, await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt)));
+        Assert.Equal(DuesRefusals.Dispute, await _scene.Get<DuesRequests>().Ask(member, new(NewId(), DuesRequestKind.Dispute, Receipt: receipt)));
     }
 
     [Fact]
@@ -208,7 +208,7 @@ public abstract partial class DuesSuite
         var member = await _scene.MemberAsync();
         await _scene.CashAsync(member);
         var entry = (await MakeAsync(Branch, new(NewId(), FundKind.Void, Memo: "记错了人", Subject: (await _scene.MonthAsync(member)).Receipt))).Result;
-        Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(Branch.Finance, entry));
+        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(Branch.Finance, entry));
         Assert.Null(Assert.Single((await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!.Items).Entry.Fen);
         Done(await _scene.SignAsync(Branch.Secretary, entry));
         await _scene.CashAsync(member);

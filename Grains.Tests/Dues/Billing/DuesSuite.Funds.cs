@@ -19,7 +19,7 @@ public abstract partial class DuesSuite
         var books = await _scene.BalancesAsync();
         Assert.Equal((balance, held), (books.Of(Committee.Id, FundSource.Dues), -books.On(FundAccount.HeldForCentre)));
         Assert.Equal(held > 0, (await _scene.Dues.LookAtGifts(Committee.Finance, Committee.Id)).Item2!.Gifts is [{ Name: "顾心萱", Fen: 1_000_00, Note: "老党员" }]);
-        Assert.Equal(held > 0 ? null : Rulebook.FundsNothing, (await MakeAsync(Committee, new(NewId(), FundKind.Centre))).Refusal);
+        Assert.Equal(held > 0 ? null : FundsRefusals.Nothing, (await MakeAsync(Committee, new(NewId(), FundKind.Centre))).Refusal);
     }
 
     [Fact]
@@ -27,16 +27,16 @@ public abstract partial class DuesSuite
     {
         await PayersAsync(1, Branch);
         await IncomeAsync(Branch, 100_00);
-        Assert.Equal(Rulebook.FundsShort, (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal);
-        Assert.Equal(Rulebook.FundsPurpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.Activities })).Refusal);
+        Assert.Equal(FundsRefusals.Short, (await MakeAsync(Branch, Spending(1) with { Source = FundSource.Dues })).Refusal);
+        Assert.Equal(FundsRefusals.Purpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.Activities })).Refusal);
         CommandOutcome[] both = [await MakeAsync(Branch, Spending(60_00)), await MakeAsync(Branch, Spending(60_00))];
         var signed = await Task.WhenAll(both.Select(it => Task.Run(() => _scene.SignAsync(Branch.Secretary, it.Result))));
-        Assert.Equal(Rulebook.FundsShort, Assert.Single(signed, static it => it is not null));
+        Assert.Equal(FundsRefusals.Short, Assert.Single(signed, static it => it is not null));
         Assert.Equal(40_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
 
         var reversal = new MakeFundEntry(NewId(), FundKind.Reverse, Memo: "记错", Subject: both[Array.IndexOf(signed, null)].Result);
         await _scene.EnterAsync(Branch, reversal);
-        Assert.Equal(Rulebook.FundsTwice, (await MakeAsync(Branch, reversal with { RequestId = NewId() })).Refusal);
+        Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Branch, reversal with { RequestId = NewId() })).Refusal);
         Assert.Equal(100_00, (await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Company));
     }
 
@@ -47,12 +47,12 @@ public abstract partial class DuesSuite
         var (whole, anothers) = (Spending(1), await _scene.InvoiceAsync(_scene.Root.Finance));
         foreach (var lacking in new[] { whole with { DecidedOn = null }, whole with { Attachment = "" }, whole with { Attachment = anothers }, whole with { Minutes = "g-unsigned" } })
         {
-            Assert.Equal(Rulebook.FundsDecision, (await MakeAsync(Branch, lacking)).Refusal);
+            Assert.Equal(FundsRefusals.Decision, (await MakeAsync(Branch, lacking)).Refusal);
         }
 
         var both = await _scene.OfficerAsync(Branch.Id, Role.Deputy, Role.Finance);
         var entry = (await MakeAsync(Branch with { Finance = both }, Spending(1))).Result;
-        Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(both, entry));
+        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(both, entry));
         Done(await _scene.SignAsync(Branch.Secretary, entry));
     }
 
@@ -60,10 +60,10 @@ public abstract partial class DuesSuite
     public async Task Of_an_allocation_of_1300000_with_420000_spent_880000_are_left()
     {
         await IncomeAsync(Committee, 1_300_000_00);
-        Assert.Equal(Rulebook.FundsLevel, (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal);
+        Assert.Equal(FundsRefusals.Level, (await MakeAsync(Branch, Spending(1) with { Kind = FundKind.Ask, Target = _scene.Root.Id })).Refusal);
         var asked = await MakeAsync(Branch, Spending(1_300_000_00) with { Kind = FundKind.Ask });
         var allocation = await _scene.EnterAsync(Committee, Spending(1_300_000_00) with { Kind = FundKind.Allocate, Target = Branch.Id, Subject = asked.Result });
-        Assert.Equal(Rulebook.FundsShort, (await MakeAsync(Branch, Spending(1))).Refusal);
+        Assert.Equal(FundsRefusals.Short, (await MakeAsync(Branch, Spending(1))).Refusal);
         _scene.SetClock("2026-07-09 23:00");
         Assert.DoesNotContain((await _scene.Funds.Entries(Branch.Secretary, Branch.Id, 0))!.Items, static it => it.Late);
         _scene.SetClock("2026-07-11");
@@ -73,7 +73,7 @@ public abstract partial class DuesSuite
         }
 
         Done(await _scene.SignAsync(Branch.Secretary, allocation, FundState.InTransit));
-        Assert.Equal(Rulebook.FundsEarmarked, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Awards })).Refusal);
+        Assert.Equal(FundsRefusals.Earmarked, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Awards })).Refusal);
         await _scene.EnterAsync(Branch, Spending(420_000_00) with { Subject = allocation });
         var shown = Assert.Single((await _scene.Funds.Read(Branch.Secretary, Branch.Id))!.Allocations);
         Assert.Equal((1_300_000_00, 420_000_00, 880_000_00), (shown.Fen, shown.Spent, shown.Left));
@@ -88,7 +88,7 @@ public abstract partial class DuesSuite
         Done(await _scene.SignAsync(_scene.Root.Finance, await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit)), FundState.InTransit));
         var back = new MakeFundEntry(NewId(), FundKind.Return, Target: Branch.Id, Percent: 100);
         Done(await _scene.SignAsync(Branch.Secretary, await _scene.EnterAsync(Committee, back), FundState.InTransit));
-        Assert.Equal(Rulebook.FundsTwice, (await MakeAsync(Committee, back with { RequestId = NewId() })).Refusal);
+        Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Committee, back with { RequestId = NewId() })).Refusal);
         Assert.Equal((3_600_00, 720_00), ((await _scene.BalancesAsync()).Of(Branch.Id, FundSource.Dues), (await _scene.BalancesAsync(_scene.Root)).Of(_scene.Root.Id, FundSource.Dues)));
     }
 
@@ -101,7 +101,7 @@ public abstract partial class DuesSuite
         Done(await _scene.SignAsync(Committee.Finance, signed));
         foreach (var entry in new[] { made, signed })
         {
-            Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(Committee.Finance, entry, FundState.InTransit));
+            Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(Committee.Finance, entry, FundState.InTransit));
             Done(await _scene.SignAsync(Branch.Secretary, entry, FundState.InTransit));
         }
     }
@@ -112,9 +112,9 @@ public abstract partial class DuesSuite
         await PayersAsync(1, Branch);
         _scene.SetClock("2027-01-15");
         var remittance = await _scene.EnterAsync(Committee, new(NewId(), FundKind.Remit));
-        Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit));
+        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit));
         await ChangeAsync(Committee.Finance, Committee.Id, Category.Guest);
-        Assert.Equal(Rulebook.FundsSigner, await _scene.SignAsync(_scene.Root.Finance, remittance, FundState.InTransit));
+        Assert.Equal(FundsRefusals.Signer, await _scene.SignAsync(_scene.Root.Finance, remittance, FundState.InTransit));
         Assert.True(Assert.Single((await _scene.Funds.Entries(_scene.Root.Secretary, _scene.Root.Id, 0))!.Items) is { Mine: true, Entry.Fen: null });
         Done(await _scene.SignAsync(_scene.Root.Secretary, remittance, FundState.InTransit));
         Assert.True((await _scene.Funds.Read(_scene.Root.Secretary, _scene.Root.Id))!.Balances[0] is { Dues: 0, Rough: true, Batched: false });
@@ -137,14 +137,14 @@ public abstract partial class DuesSuite
         {
             Version = (await policies.Read(secretary)).Policies.Count, Since = July, Accounts = [new(FundAccount.Repairs, "设施修缮", Closed: true)],
         };
-        Assert.Equal(Rulebook.FundsAccounts, await policies.Set(secretary, new(NewId(), next with { Accounts = [new(FundAccount.Dues, "", Closed: true)] })));
+        Assert.Equal(FundsRefusals.Accounts, await policies.Set(secretary, new(NewId(), next with { Accounts = [new(FundAccount.Dues, "", Closed: true)] })));
         Done(await policies.Set(secretary, new(NewId(), next)));
         await IncomeAsync(Branch, 100_00);
         var spent = await _scene.EnterAsync(Branch, Spending(1) with { Account = FundAccount.Repairs });
         Assert.Empty((await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
 
         _scene.SetClock("2026-07-01");
-        Assert.Equal(Rulebook.FundsAccountClosed, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Repairs })).Refusal);
+        Assert.Equal(FundsRefusals.AccountClosed, (await MakeAsync(Branch, Spending(1) with { Account = FundAccount.Repairs })).Refusal);
         Assert.Equal(next.Accounts, (await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Accounts);
         await _scene.EnterAsync(Branch, new(NewId(), FundKind.Reverse, Subject: spent));
     }
@@ -159,13 +159,13 @@ public abstract partial class DuesSuite
         };
         var income = new MakeFundEntry(NewId(), FundKind.Income, FundSource.Company, FundAccount.AddedIncome1, 100_00, "捐赠");
         Done(await policies.Set(secretary, new(NewId(), next)));
-        Assert.Equal(Rulebook.FundsAccounts, await policies.Set(secretary, new(NewId(), next with { Version = next.Version + 1, Accounts = [] })));
-        Assert.Equal(Rulebook.FundsAccountClosed, (await MakeAsync(Branch, income)).Refusal);
+        Assert.Equal(FundsRefusals.Accounts, await policies.Set(secretary, new(NewId(), next with { Version = next.Version + 1, Accounts = [] })));
+        Assert.Equal(FundsRefusals.AccountClosed, (await MakeAsync(Branch, income)).Refusal);
 
         _scene.SetClock("2026-07-01");
         await _scene.EnterAsync(Branch, income);
         await _scene.EnterAsync(Branch, Spending(30_00) with { Account = FundAccount.AddedUse1 });
-        Assert.Equal(Rulebook.FundsPurpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.AddedUse1 })).Refusal);
+        Assert.Equal(FundsRefusals.Purpose, (await MakeAsync(Committee, Spending(1) with { Source = FundSource.Dues, Account = FundAccount.AddedUse1 })).Refusal);
         Assert.True((await _scene.Funds.Report(Branch.Secretary, Branch.Id, 2026))!.Reports[0].Sources[^1] is
         {
             Incomes: [{ Account: FundAccount.AddedIncome1, Fen: 100_00 }], Uses: [{ Account: FundAccount.AddedUse1, Fen: 30_00 }], Closing: 70_00,
@@ -181,7 +181,7 @@ public abstract partial class DuesSuite
         var payment = NewId();
         await _scene.Get<Statements>().Match(Committee.Id, PayChannel.Wallet, June, [new(payment, 50_00, 0)]);
         var refund = (await MakeAsync(Committee, new(NewId(), FundKind.Refund, Memo: "退回", Subject: payment))).Result;
-        Assert.Equal(Rulebook.FundsTwice, (await MakeAsync(Committee, new(NewId(), FundKind.Keep, Memo: "留下", Subject: payment))).Refusal);
+        Assert.Equal(FundsRefusals.Twice, (await MakeAsync(Committee, new(NewId(), FundKind.Keep, Memo: "留下", Subject: payment))).Refusal);
         Done(await _scene.Get<FundService>().Sign(Committee.Secretary, refund, new(NewId(), FundState.Pending, false)));
         await _scene.EnterAsync(Committee, new(NewId(), FundKind.Keep, Subject: payment));
     }
@@ -190,7 +190,7 @@ public abstract partial class DuesSuite
     public async Task A_handover_is_signed_by_both_finance_officers()
     {
         var handover = (await MakeAsync(Committee, new(NewId(), FundKind.Handover))).Result;
-        Assert.Equal((Rulebook.FundsSigner, Rulebook.FundsSigner), (await _scene.SignAsync(Committee.Finance, handover), await _scene.SignAsync(Committee.Secretary, handover)));
+        Assert.Equal((FundsRefusals.Signer, FundsRefusals.Signer), (await _scene.SignAsync(Committee.Finance, handover), await _scene.SignAsync(Committee.Secretary, handover)));
         Done(await _scene.SignAsync(await _scene.OfficerAsync(Committee.Id, Role.Finance), handover));
     }
 
@@ -216,9 +216,9 @@ public abstract partial class DuesSuite
         var (closing, member) = (_scene.Get<Closing>(), await _scene.MemberAsync());
         await PayersAsync(5, Branch);
         await _scene.EnterAsync(Committee, Spending(80_00) with { Source = FundSource.Dues });
-        Assert.Equal(Rulebook.FundsMonth, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 250_00)));
+        Assert.Equal(FundsRefusals.Month, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 250_00)));
         _scene.SetClock("2027-01-05");
-        Assert.Equal(Rulebook.FundsCash, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 249_99)));
+        Assert.Equal(FundsRefusals.Cash, await closing.Close(Committee.Finance, Committee.Id, new(NewId(), June, 249_99)));
         var before = "";
         for (var month = June; month.Year == 2026; month = month.AddMonths(1))
         {
@@ -248,7 +248,7 @@ public abstract partial class DuesSuite
         await _scene.CashAsync(member, at: target);
         _scene.SetClock("2026-08-02");
         Done(await CloseAsync(June));
-        Assert.Equal(Rulebook.FundsUnsettled, await CloseAsync(June.AddMonths(1)));
+        Assert.Equal(FundsRefusals.Unsettled, await CloseAsync(June.AddMonths(1)));
         await _scene.EnterAsync(west, new(NewId(), FundKind.Settle, Target: Committee.Id));
         Done(await CloseAsync(June.AddMonths(1)));
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Grains.Core;
 using Grains.Dues;
 using Grains.Organisation;
+using Grains.Registry;
 using static Testing.DuesScene;
 
 namespace Grains.Tests.Dues;
@@ -277,8 +278,8 @@ public abstract partial class DuesSuite
         Assert.True(await _scene.Dues.Own(member) is { Locked: true, Months: [], Bills: [], Receipts: [] });
         Assert.Null((await _scene.Dues.Price(member, June)).Price);
         Assert.Null(await _scene.Dues.Receipt(member, receipt));
-        Assert.Equal(Rulebook.DuesLocked, (await _scene.Dues.MakeLink(member, new(July))).Item1);
-        Assert.Equal(Rulebook.DuesLocked, (await _scene.Dues.Pay(member, new(PayChannel.WeChat, July, 1), "")).Item1);
+        Assert.Equal(DuesRefusals.Locked, (await _scene.Dues.MakeLink(member, new(July))).Item1);
+        Assert.Equal(DuesRefusals.Locked, (await _scene.Dues.Pay(member, new(PayChannel.WeChat, July, 1), "")).Item1);
         Assert.Equal(0, await ExportedBasesAsync());
 
         Done(await DecideAsync(Branch.Finance, await NewCodeAsync()));
@@ -304,8 +305,8 @@ public abstract partial class DuesSuite
         await hub.Database.Execute($"insert into office (member, node, role, since) values ({officer.Member}, {Committee.Id}, 'Finance', 0)");
         officer = await _scene.ActorAsync(officer.Member);
 
-        Assert.Equal((Rulebook.DuesLocked, null), await _scene.Dues.Look(officer, member.Member));
-        Assert.Equal(Rulebook.DuesLocked, await _scene.Dues.TakeCash(officer, member.Member, new(NewId(), June, 1)));
+        Assert.Equal((DuesRefusals.Locked, null), await _scene.Dues.Look(officer, member.Member));
+        Assert.Equal(DuesRefusals.Locked, await _scene.Dues.TakeCash(officer, member.Member, new(NewId(), June, 1)));
         Assert.True(await _scene.Funds.Desks(officer) is { Desks: [], Locked: true });
         Assert.Null(await _scene.Get<DuesDesk>().Read(officer, Committee.Id, June));
         Assert.Null(await _scene.Funds.Vouchers(officer, Committee.Id, June, 0));
@@ -326,10 +327,10 @@ public abstract partial class DuesSuite
             await TakeOverAsync(officer, Committee.Secretary);
         }
 
-        Assert.Equal(Rulebook.DuesLocked, await _scene.SignAsync(Branch.Secretary, spending));
-        Assert.Equal(Rulebook.DuesLocked, (await MakeAsync(Branch, new(NewId(), FundKind.Income, FundSource.Company, FundAccount.Other, 1, "说明"))).Refusal);
-        Assert.Equal(Rulebook.DuesLocked, await _scene.Get<Closing>().Close(Branch.Finance, Committee.Id, new(NewId(), June, 0)));
-        Assert.Equal(Rulebook.DuesLocked, await _scene.Get<DuesPolicies>().SetRate(_scene.Root.Secretary, new(NewId(), "USD", June, 1)));
+        Assert.Equal(DuesRefusals.Locked, await _scene.SignAsync(Branch.Secretary, spending));
+        Assert.Equal(DuesRefusals.Locked, (await MakeAsync(Branch, new(NewId(), FundKind.Income, FundSource.Company, FundAccount.Other, 1, "说明"))).Refusal);
+        Assert.Equal(DuesRefusals.Locked, await _scene.Get<Closing>().Close(Branch.Finance, Committee.Id, new(NewId(), June, 0)));
+        Assert.Equal(DuesRefusals.Locked, await _scene.Get<DuesPolicies>().SetRate(_scene.Root.Secretary, new(NewId(), "USD", June, 1)));
     }
 
     [Fact]
@@ -339,7 +340,7 @@ public abstract partial class DuesSuite
         await TakeOverAsync(deputy, Branch.Secretary);
         await TakeOverAsync(member, deputy);
         var check = (await _scene.WorklistAsync(Branch.Finance)).Requests.Single(it => it.Member == member.Member).Id;
-        Assert.Equal((Rulebook.NotFound, Rulebook.DuesLocked), (await DecideAsync(Branch.Secretary, check), await DecideAsync(deputy, check)));
+        Assert.Equal((Rulebook.NotFound, DuesRefusals.Locked), (await DecideAsync(Branch.Secretary, check), await DecideAsync(deputy, check)));
     }
 
     [Fact]
@@ -347,12 +348,12 @@ public abstract partial class DuesSuite
     {
         var (officer, bases) = (await _scene.MemberAsync(null, roles: Role.Finance), _scene.Get<BaseService>());
         Assert.Equal(
-            Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 5_000_00, Since: June)));
+            DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 5_000_00, Since: June)));
         Assert.False(await ImportsAsync());
         await _scene.BaseAsync(officer, 5_000_00, June);
         Assert.True(await ImportsAsync());
 
-        Assert.Equal(Rulebook.DuesOwnCash, await _scene.Dues.TakeCash(officer, officer.Member, new(NewId(), June, 50_00)));
+        Assert.Equal(CardRefusals.DuesOwnCash, await _scene.Dues.TakeCash(officer, officer.Member, new(NewId(), June, 50_00)));
         var request = await AskAsync(officer, new(NewId(), DuesRequestKind.OwnCash, June, Fen: 50_00));
         Assert.Equal((Rulebook.NotFound, 0), (await DecideAsync(officer, request), (await _scene.MonthAsync(officer)).Paid));
         Done(await DecideAsync(Branch.Secretary, request));
@@ -390,10 +391,10 @@ public abstract partial class DuesSuite
         var (officer, bases) = (await _scene.MemberAsync(roles: Role.Finance), _scene.Get<BaseService>());
         await (hasColleague ? Task.CompletedTask : ChangeAsync(Committee.Finance, Committee.Id, Category.Guest));
         Assert.Equal(
-            Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
-        Assert.Equal(Rulebook.DuesOwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
+            DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Monthly, 6_000_00, Since: June)));
+        Assert.Equal(DuesRefusals.OwnBase, await bases.Enter(officer, officer.Member, new(NewId(), IncomeKind.Retired, 6_000_00, Since: July)));
         var file = TableFile.Of("组织路径,姓名,基数,起始月份\n市委/东区党委/一支部,顾心萱,3000,2026-06");
-        Assert.Equal(Rulebook.DuesOwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);
+        Assert.Equal(DuesRefusals.OwnBase.En, Assert.Single((await bases.Import(officer, (await bases.People(officer, Branch.Id))!, file, write: true)).Item2!.Problems).En);
 
         var request = await AskAsync(officer, new(NewId(), DuesRequestKind.Base, June, Note: "应为 3000", Income: IncomeKind.Monthly, Fen: 3_000_00));
         var second = hasColleague ? Committee.Finance : Branch.Secretary;

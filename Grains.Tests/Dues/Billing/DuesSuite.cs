@@ -168,9 +168,9 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (member, policies) = (await _scene.MemberAsync(), _scene.Get<DuesPolicies>());
         await _scene.BaseAsync(member, 0, June, IncomeKind.Farmer);
         var next = DuesPolicy.Regulation with { Version = (await policies.Read(member)).Policies.Count, Since = June.AddMonths(1), FarmerFen = 1_00 };
-        Assert.Equal(Rulebook.PolicyOnly, await policies.Set(Committee.Secretary, new(NewId(), next)));
-        Assert.Equal(Rulebook.DuesPolicy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { Since = June.AddDays(20) })));
-        Assert.Equal(Rulebook.DuesPolicy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { FarmerFen = 1_01 })));
+        Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(Committee.Secretary, new(NewId(), next)));
+        Assert.Equal(DuesRefusals.Policy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { Since = June.AddDays(20) })));
+        Assert.Equal(DuesRefusals.Policy, await policies.Set(_scene.Root.Secretary, new(NewId(), next with { FarmerFen = 1_01 })));
         Done(await policies.Set(_scene.Root.Secretary, new(NewId(), next)));
         await _scene.OnAsync("2026-07-02");
         var dues = await _scene.Dues.Own(member);
@@ -188,7 +188,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         Done(await cards.Give(Branch.Secretary, card, new(NewId())));
         Assert.Empty((await _scene.Dues.Look(host.Finance, member.Member)).Item2!.Bases);
         await _scene.CashAsync(member, at: host);
-        Assert.Equal(Rulebook.DuesNothing, await _scene.Dues.TakeCash(host.Finance, member.Member, new(NewId(), June, 50_00)));
+        Assert.Equal(DuesRefusals.Nothing, await _scene.Dues.TakeCash(host.Finance, member.Member, new(NewId(), June, 50_00)));
         Assert.Equal("二支部", Assert.Single((await _scene.Dues.Own(member)).Receipts).Branch);
         Assert.True(Assert.Single(await cards.Months((await cards.Open(member, card))!, hub.Clock.Now())).Paid);
 
@@ -203,7 +203,7 @@ public abstract partial class DuesSuite(GrainsOverStorage hub) : IAsyncLifetime
         var guest = await _scene.MemberAsync(relation: Relation.ActivityCard);
         await _scene.OnAsync("2026-08-02");
         Assert.Equal(DuesState.Due, (await _scene.MonthAsync(guest)).State);
-        Assert.Equal(Rulebook.DuesChannel, (await _scene.Dues.Pay(guest, new(PayChannel.WeChat, June, 50_00), "")).Item1);
+        Assert.Equal(DuesRefusals.Channel, (await _scene.Dues.Pay(guest, new(PayChannel.WeChat, June, 50_00), "")).Item1);
         await _scene.CashAsync(guest);
         Assert.Equal(50_00, (await _scene.BalancesAsync()).DuesOf(2026));
         Assert.True(await _scene.Dues.Own(await _scene.MemberAsync(relation: Relation.Pocket)) is { Elsewhere: true, Months: [] });

@@ -22,21 +22,21 @@ public abstract partial class ElectionSuite
         var first = await BallotAsync(40, [38, 30, 26, 26]);
         Assert.Equal(Ids(0, 1), first.Result!.Elected);
         Assert.Equal(Ids(2, 3), first.Result.Tied);
-        Assert.Equal(Rulebook.ElectionReduce, await OpenAsync(ElectionVotes.Reduce));
-        Assert.Equal(Rulebook.SuperiorOnly, await Elections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
+        Assert.Equal(ElectionRefusals.Reduce, await OpenAsync(ElectionVotes.Reduce));
+        Assert.Equal(RightRefusals.SuperiorOnly, await Elections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
 
         await MarkAsync(_meeting, [_members[20]], false);
-        Assert.Equal(Rulebook.VoteGate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
+        Assert.Equal(VoteRefusals.Gate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
         await MarkAsync(_meeting, [_members[20]], true);
         Assert.Equal(Ids(2), (await BallotAsync(40, [20, 17])).Result!.Elected);
-        Assert.Equal(Rulebook.ElectionStage, await ConfirmAsync(_people.Above));
+        Assert.Equal(ElectionRefusals.Stage, await ConfirmAsync(_people.Above));
 
         var leader = await BallotAsync(3, [2]);
         Assert.Equal((3, 2), (leader.Base, leader.Needed));
-        Assert.Equal(Rulebook.ElectionPortfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 3))));
-        Assert.Equal(Rulebook.ElectionPortfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Deputy, 1))));
+        Assert.Equal(ElectionRefusals.Portfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 3))));
+        Assert.Equal(ElectionRefusals.Portfolios, await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Deputy, 1))));
         Assert.Null(await Elections.Share(Secretary, _id, new SharePortfolios(Request, Posts(Role.Organisation, 1))));
-        Assert.Equal(Rulebook.SuperiorOnly, await ConfirmAsync(Secretary));
+        Assert.Equal(RightRefusals.SuperiorOnly, await ConfirmAsync(Secretary));
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
         Assert.Equal([MatterKind.Elected], await WaitingAsync<ElectionQueries>(_people.Above));
 
@@ -52,7 +52,7 @@ public abstract partial class ElectionSuite
     public async Task Of_50_with_38_30_25_20_one_seat_stays_open_until_half_of_those_present_drop_it()
     {
         await HoldAsync(members: 50, present: 40);
-        Assert.Equal(Rulebook.ElectionReduce, await OpenAsync(ElectionVotes.Reduce));
+        Assert.Equal(ElectionRefusals.Reduce, await OpenAsync(ElectionVotes.Reduce));
         Assert.Equal(Ids(0, 1), (await BallotAsync(40, [38, 30, 25, 20])).Result!.Elected);
 
         var further = await BallotAsync(40, [25, 15]);
@@ -69,10 +69,10 @@ public abstract partial class ElectionSuite
     {
         await HoldAsync(members: 7, present: 7);
         Assert.Equal(Ids(1, 2, 4), (await BallotAsync(7, [2, 7, 6, 1], new WriteIn(_members[4].Member, 5))).Result!.Elected);
-        Assert.Equal(Rulebook.ElectionNotReady, await OpenAsync(ElectionVotes.Ballot));
-        Assert.Equal(Rulebook.ElectionLeaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 0))));
+        Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
+        Assert.Equal(ElectionRefusals.Leaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 0))));
         Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Secretary, 2, 4))));
-        Assert.Equal(Rulebook.ElectionNotReady, await OpenAsync(ElectionVotes.Ballot));
+        Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
         Assert.Empty((await ElectionAsync(_members[3])).Election.Races[1].Candidates);
 
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true, null, Ids(4, 2))));
@@ -89,7 +89,7 @@ public abstract partial class ElectionSuite
         Assert.Null((await _meeting.Conduct(Scrutineers[0], new EnterCount(_vote, count))).Refusal);
         var confirm = new ConfirmCount(_vote, (await _meeting.Votes(Scrutineers[0]))!.Entered!.Version);
         Assert.Null((await _meeting.Conduct(Scrutineers[1], confirm)).Refusal);
-        Assert.Equal(Rulebook.VoteScrutineerElected, (await _meeting.Conduct(Scrutineers[0], confirm)).Refusal);
+        Assert.Equal(VoteRefusals.ScrutineerElected, (await _meeting.Conduct(Scrutineers[0], confirm)).Refusal);
         Assert.Empty((await ElectionAsync()).Election.Races[0].Elected);
     }
 
@@ -97,7 +97,7 @@ public abstract partial class ElectionSuite
     public async Task Six_full_members_elect_their_secretary_and_deputy_directly_in_the_approved_order()
     {
         await BranchOfAsync(6);
-        Assert.Equal(Rulebook.ElectionDirect, (await Elections.Call(Secretary, Branch, new CallElection(Request, 3, 1, 3))).Refusal);
+        Assert.Equal(ElectionRefusals.Direct, (await Elections.Call(Secretary, Branch, new CallElection(Request, 3, 1, 3))).Refusal);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 0, 1, 3)));
         Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, [.. Posts(Role.Secretary, 0, 1), .. Posts(Role.Deputy, 2)])));
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true, null, Ids(1, 0))));
@@ -119,9 +119,9 @@ public abstract partial class ElectionSuite
         Assert.Equal(Ids(1), (await BallotAsync(6, [2], new WriteIn(_members[1].Member, 4))).Result!.Elected);
 
         Assert.Equal(ElectionStage.Nominating, (await ElectionAsync()).Election.Stage);
-        Assert.Equal(Rulebook.ElectionLeaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 1))));
+        Assert.Equal(ElectionRefusals.Leaders, await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 1))));
         Assert.Null(await Elections.Propose(Secretary, _id, new ProposeCandidates(Request, Posts(Role.Deputy, 0))));
-        Assert.Equal(Rulebook.ElectionNotReady, await OpenAsync(ElectionVotes.Ballot));
+        Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, (await ElectionAsync()).Election.Version, true)));
         await BallotAsync(6, [4]);
         Assert.Null(await ConfirmAsync(_people.Above));
@@ -132,29 +132,29 @@ public abstract partial class ElectionSuite
     public async Task No_ballot_opens_without_consent_from_above_and_an_adopted_method()
     {
         await BranchOfAsync(7);
-        Assert.Equal(Rulebook.ElectionSeats, (await Elections.Call(Secretary, Branch, new CallElection(Request, 0, 0, 3))).Refusal);
+        Assert.Equal(ElectionRefusals.Seats, (await Elections.Call(Secretary, Branch, new CallElection(Request, 0, 0, 3))).Refusal);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 3, 0, 3)));
-        Assert.Equal(Rulebook.ElectionFewCandidates, await ProposeAsync(0, 1, 2));
-        Assert.Equal(Rulebook.ElectionEligible, await ProposeAsync(0, 1, 2, 2));
-        Assert.Equal(Rulebook.ElectionLeaders, await ProposeAsync(1, 2, 3, 4));
+        Assert.Equal(ElectionRefusals.FewCandidates, await ProposeAsync(0, 1, 2));
+        Assert.Equal(ElectionRefusals.Eligible, await ProposeAsync(0, 1, 2, 2));
+        Assert.Equal(ElectionRefusals.Leaders, await ProposeAsync(1, 2, 3, 4));
         Assert.Null(await ProposeAsync(0, 1, 2, 3));
         Assert.Empty((await ElectionAsync(_members[4])).Election.Races[0].Candidates);
         _meeting = await MeetAsync(GatheringType.BranchMeeting, _members);
-        Assert.Equal(Rulebook.ElectionNotReady, await OpenAsync(ElectionVotes.Ballot));
+        Assert.Equal(ElectionRefusals.NotReady, await OpenAsync(ElectionVotes.Ballot));
 
         Assert.Equal([MatterKind.Candidates], await WaitingAsync<ElectionQueries>(_people.Above));
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, false, "再酝酿")));
         Assert.Equal(ElectionNews.Returned, await NewsAsync(Secretary));
         Assert.Null(await ProposeAsync(0, 1, 2, 4));
-        Assert.Equal(Rulebook.ElectionVersion, await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true)));
+        Assert.Equal(ElectionRefusals.Version, await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 1, true)));
         Assert.Null(await Elections.Consent(_people.Above, _id, new ConsentToCandidates(Request, 3, true)));
 
-        Assert.Equal(Rulebook.ElectionScrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(4, 5))));
-        Assert.Equal(Rulebook.ElectionScrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(5))));
-        Assert.Equal(Rulebook.VotePhones, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, true, Ids(3, 5))));
+        Assert.Equal(ElectionRefusals.Scrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(4, 5))));
+        Assert.Equal(ElectionRefusals.Scrutineers, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(5))));
+        Assert.Equal(VoteRefusals.Phones, await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, true, Ids(3, 5))));
         Assert.Null(await Elections.SetMethod(Secretary, _id, new ProposeMethod(Request, false, Ids(3, 5))));
         await ShowHandsAsync(ElectionVotes.Method, 3);
-        Assert.Equal(Rulebook.ElectionMethod, await OpenAsync(ElectionVotes.Ballot));
+        Assert.Equal(ElectionRefusals.Method, await OpenAsync(ElectionVotes.Ballot));
     }
 
     [Fact]
@@ -163,7 +163,7 @@ public abstract partial class ElectionSuite
         await BranchOfAsync(7);
         await StartedAsync(Elections.Call(Secretary, Branch, new CallElection(Request, 3, 0, 3)));
         var probationer = await _people.PersonAsync(Category.Probationary);
-        Assert.Equal(Rulebook.ElectionEligible, await Elections.Suggest(_members[0], _id, new SuggestNames(Request, [probationer.Member])));
+        Assert.Equal(ElectionRefusals.Eligible, await Elections.Suggest(_members[0], _id, new SuggestNames(Request, [probationer.Member])));
         Assert.Null(await Elections.Suggest(_members[0], _id, new SuggestNames(Request, Ids(1, 2))));
         Assert.Null(await Elections.Suggest(probationer, _id, new SuggestNames(Request, Ids(2))));
         Assert.Equal([(1, 1), (2, 2)], (await ElectionAsync()).Suggested.Select(it => (IndexOf(it.Member), it.Times)));

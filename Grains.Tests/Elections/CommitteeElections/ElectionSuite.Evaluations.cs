@@ -25,9 +25,9 @@ public abstract partial class ElectionSuite
         Assert.All((await EvaluationAsync(_people.Above)).Lines, static line => Assert.Null(line.Counts));
 
         var excellent = await Task.WhenAll(Enumerable.Range(0, 4).Select(n => GradeAsync(Secretary, n, Grade.Excellent)));
-        Assert.Equal(Rulebook.EvaluationExcellent, Assert.Single(excellent, static refusal => refusal is not null));
-        Assert.Equal(Rulebook.EvaluationOwn, await GradeAsync(Secretary, 9, Grade.Qualified));
-        Assert.Equal(Rulebook.EvaluationUngraded, await Evaluations.Release(Secretary, _id, new Proceed(Request)));
+        Assert.Equal(EvaluationRefusals.Excellent, Assert.Single(excellent, static refusal => refusal is not null));
+        Assert.Equal(EvaluationRefusals.Own, await GradeAsync(Secretary, 9, Grade.Qualified));
+        Assert.Equal(EvaluationRefusals.Ungraded, await Evaluations.Release(Secretary, _id, new Proceed(Request)));
         for (var n = 9; n >= 0; n--)
         {
             Assert.Null(await GradeAsync(n == 9 ? _people.Officer : Secretary, n, n < 3 ? Grade.Excellent : Grade.BasicallyQualified));
@@ -38,14 +38,14 @@ public abstract partial class ElectionSuite
         var end = Get<WorkingDays>().EndOf(Now, 5);
         await PassAsync<EvaluationService>(end - Now - TimeSpan.FromMinutes(1));
         Assert.True(await EvaluationAsync(_members[4]) is { Own: { Grade: Grade.BasicallyQualified, Counts: null }, Lines: [], Excellent: [] });
-        Assert.Equal(Rulebook.ElectionStage, await GradeAsync(Secretary, 4, Grade.Unqualified));
+        Assert.Equal(ElectionRefusals.Stage, await GradeAsync(Secretary, 4, Grade.Unqualified));
         Assert.Null(await Evaluations.Dispute(_members[4], _id, new GiveReason(Request, "缺席是因为出差")));
         Assert.Equal([MatterKind.Evaluation], await WaitingAsync<EvaluationQueries>(Secretary));
         Assert.Null(await GradeAsync(Secretary, 4, Grade.Qualified));
         Assert.Equal(ElectionNews.GradeReviewed, await NewsAsync(_members[4]));
 
         await PassAsync<EvaluationService>(TimeSpan.FromMinutes(1));
-        Assert.Equal(Rulebook.EvaluationDispute, await Evaluations.Dispute(_members[5], _id, new GiveReason(Request, "晚了")));
+        Assert.Equal(EvaluationRefusals.Dispute, await Evaluations.Dispute(_members[5], _id, new GiveReason(Request, "晚了")));
         Assert.Equal(Ids(0, 1, 2), (await EvaluationAsync(probationer)).Excellent.Select(static it => it.Member));
     }
 
@@ -78,15 +78,15 @@ public abstract partial class ElectionSuite
     {
         await BranchOfAsync(6);
         var meeting = await MeetAsync(GatheringType.OrganisationalLife, _members[..4]);
-        Assert.Equal(Rulebook.EvaluationPresent, (await EvaluateAsync(Secretary, onPaper: false)).Refusal);
+        Assert.Equal(EvaluationRefusals.Present, (await EvaluateAsync(Secretary, onPaper: false)).Refusal);
         await MarkAsync(meeting, [Secretary], true);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: false));
         var withOwn = _members.ToDictionary(static it => it.Member, static _ => Grade.Excellent);
-        Assert.Equal(Rulebook.EvaluationForm, await Evaluations.Rate(Secretary, _id, new RateMembers(Request, withOwn)));
+        Assert.Equal(EvaluationRefusals.Form, await Evaluations.Rate(Secretary, _id, new RateMembers(Request, withOwn)));
         await RateAndCloseAsync(_members[..4]);
         Assert.True(await Get<SecretBoxes>().Find(_id) is { Ballots: 4, Result: null });
-        Assert.Equal(Rulebook.ElectionStage, await Evaluations.Cancel(Secretary, _id, new Proceed(Request)));
-        Assert.Equal(Rulebook.EvaluationYear, (await EvaluateAsync(Secretary, onPaper: true)).Refusal);
+        Assert.Equal(ElectionRefusals.Stage, await Evaluations.Cancel(Secretary, _id, new Proceed(Request)));
+        Assert.Equal(EvaluationRefusals.Year, (await EvaluateAsync(Secretary, onPaper: true)).Refusal);
     }
 
     [Fact]
@@ -96,11 +96,11 @@ public abstract partial class ElectionSuite
         var (home, mobile) = (Secretary, _members[0].Member);
         await BranchOfAsync(5);
         Assert.Null(await Get<CommandRunner>().Run(new Changes().Must($"insert into membership (member, node, since, kind) values ({mobile}, {Branch}, {Now}, 'Card')")));
-        Assert.Equal(Rulebook.EvaluationMobile, (await EvaluateAsync(Secretary, onPaper: true, Ids(0))).Refusal);
+        Assert.Equal(EvaluationRefusals.Mobile, (await EvaluateAsync(Secretary, onPaper: true, Ids(0))).Refusal);
         await StartedAsync(EvaluateAsync(Secretary, onPaper: true));
-        Assert.Equal(Rulebook.EvaluationForms, await CountAsync(7, [1, 4, 0, 0]));
-        Assert.Equal(Rulebook.EvaluationCounts, await CountAsync(5, [2, 4, 0, 0]));
-        Assert.Equal(Rulebook.EvaluationCounts, await CountAsync(5, [-1, 4, 0, 0]));
+        Assert.Equal(EvaluationRefusals.Forms, await CountAsync(7, [1, 4, 0, 0]));
+        Assert.Equal(EvaluationRefusals.Counts, await CountAsync(5, [2, 4, 0, 0]));
+        Assert.Equal(EvaluationRefusals.Counts, await CountAsync(5, [-1, 4, 0, 0]));
         Assert.Null(await CountAsync(6, [1, 4, 0, 0]));
         var host = await EvaluationAsync(Secretary);
         Assert.Equal([1, 4, 0, 0], host.Lines.Single(it => it.Member == mobile).Counts!);

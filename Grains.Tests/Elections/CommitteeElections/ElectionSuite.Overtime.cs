@@ -43,7 +43,7 @@ public abstract partial class ElectionSuite
     public async Task Exclusions_are_possible_after_the_method_and_until_the_first_ballot_opens()
     {
         await HoldAsync(members: 10, present: 7);
-        Assert.Equal(Rulebook.VoteGate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
+        Assert.Equal(VoteRefusals.Gate.Rule, (await OpenAsync(ElectionVotes.Ballot))?.Rule);
         var exclusions = Get<Exclusions>();
         foreach (var away in Ids(5, 6))
         {
@@ -54,7 +54,7 @@ public abstract partial class ElectionSuite
         }
 
         Assert.Equal(8, (await BallotAsync(7, [7, 6, 4, 4])).Base);
-        Assert.Equal(Rulebook.ExclusionFirst, await OpenAsync(Exclusions.Topic));
+        Assert.Equal(VoteRefusals.ExclusionFirst, await OpenAsync(Exclusions.Topic));
     }
 
     [Fact]

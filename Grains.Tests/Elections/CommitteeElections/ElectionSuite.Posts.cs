@@ -1,6 +1,7 @@
 using Grains.Core;
 using Grains.Elections;
 using Grains.Gatherings;
+using Grains.Organisation;
 using Grains.Study;
 
 namespace Grains.Tests.Elections;
@@ -19,21 +20,21 @@ public abstract partial class ElectionSuite
         var runoff = await PostAsync();
         Assert.Equal([2, 1, 2, 0], runoff.Rounds[0].Counts!);
         Assert.Equal(24, (runoff.Election.EndsAt!.Value - Now).TotalHours, precision: 1);
-        Assert.Equal(Rulebook.BoxClosed, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
+        Assert.Equal(BoxRefusals.Closed, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
 
         await VoteAsync(2, 1, 1, 0);
         await PassAsync<PostClock>(TimeSpan.FromHours(24));
         Assert.Equal(ElectionNews.PostWon, await NewsAsync(_members[2]));
         Assert.Equal(new PostRound(2, 5, 3, null), (await PostAsync()).Rounds[1]);
-        Assert.Equal(Rulebook.ElectionStage, await PostElections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
-        Assert.Equal(Rulebook.ElectionWinner, await PostElections.Accept(_members[0], _id, new WinnersAnswer(Request, true)));
+        Assert.Equal(ElectionRefusals.Stage, await PostElections.Cancel(Secretary, _id, new GiveReason(Request, "不满意")));
+        Assert.Equal(ElectionRefusals.Winner, await PostElections.Accept(_members[0], _id, new WinnersAnswer(Request, true)));
         Assert.DoesNotContain(await PostsAsync(), static post => post.Elected);
         await PassAsync<PostClock>(HubCalendar.Usual.LastMoment(Now, 14).AddMinutes(-1) - Now);
         Assert.Null(await PostElections.Accept(_members[2], _id, new WinnersAnswer(Request, true)));
 
         var holder = await _people.ActorAsync(_members[2].Member);
         Assert.Null(StudyRules.AskPublish(holder, Branch));
-        Assert.Equal(Rulebook.PersonnelOnly, Rights.AskPersonnel(holder, _people.Branch.Path));
+        Assert.Equal(RightRefusals.PersonnelOnly, Rights.AskPersonnel(holder, _people.Branch.Path));
     }
 
     [Fact]
@@ -43,8 +44,8 @@ public abstract partial class ElectionSuite
         var (box, ballot) = ($"{_id}-1", new VoteForPost(Request, 1, 1));
         Assert.Null(await PostElections.Vote(Secretary, _id, ballot));
         Assert.Null(await PostElections.Vote(Secretary, _id, ballot));
-        Assert.Equal(Rulebook.BoxVoted, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
-        Assert.Equal(Rulebook.BoxNoVote, await PostElections.Vote(await _people.PersonAsync(), _id, new VoteForPost(Request, 1, 0)));
+        Assert.Equal(BoxRefusals.Voted, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
+        Assert.Equal(BoxRefusals.NoVote, await PostElections.Vote(await _people.PersonAsync(), _id, new VoteForPost(Request, 1, 0)));
         await VoteAsync(1, new int[19]);
         var logged = await hub.Database.First<string>($"select counts from ballot_count where gathering = {box}");
 
@@ -88,7 +89,7 @@ public abstract partial class ElectionSuite
         await VoteAsync(1, 0);
         var (box, unreadable) = ($"{_id}-1", Convert.ToBase64String(new byte[40]));
         Assert.Null(await Get<CommandRunner>().Run(new Changes().Must($"update ballot_count set counts = {unreadable} where gathering = {box}")));
-        Assert.Equal(Rulebook.BoxLost, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
+        Assert.Equal(BoxRefusals.Lost, await PostElections.Vote(Secretary, _id, new VoteForPost(Request, 1, 0)));
         await PassAsync<PostClock>(TimeSpan.FromDays(2));
         Assert.True((await PostAsync()).Election is { Stage: PostStage.Voting, Round: 2 });
     }
@@ -98,17 +99,17 @@ public abstract partial class ElectionSuite
     {
         await BranchOfAsync(4);
         var staff = await _people.PersonAsync(Category.Guest);
-        Assert.Equal(Rulebook.ElectionFewMembers, (await CallPostAsync(Role.Operations)).Refusal);
+        Assert.Equal(ElectionRefusals.FewMembers, (await CallPostAsync(Role.Operations)).Refusal);
         await _people.PersonAsync(Category.Probationary);
-        Assert.Equal(Rulebook.ElectionNominationDays, (await CallPostAsync(Role.Operations, nominationDays: 2)).Refusal);
-        Assert.Equal(Rulebook.OfficeRole, (await CallPostAsync(Role.Secretary)).Refusal);
-        Assert.Equal(Rulebook.ElectionStaff, await StandAsync(Role.Operations));
-        Assert.Equal(Rulebook.ElectionRunning, (await CallPostAsync(Role.Operations)).Refusal);
+        Assert.Equal(ElectionRefusals.NominationDays, (await CallPostAsync(Role.Operations, nominationDays: 2)).Refusal);
+        Assert.Equal(OfficeRefusals.Role, (await CallPostAsync(Role.Secretary)).Refusal);
+        Assert.Equal(ElectionRefusals.Staff, await StandAsync(Role.Operations));
+        Assert.Equal(ElectionRefusals.Running, (await CallPostAsync(Role.Operations)).Refusal);
 
         var root = _people.Above with { Offices = [new Office(Role.Secretary, _people.Root.Id, _people.Root.Path)] };
         Assert.Null(await Get<MeetingPolicies>().Set(root, new SetMeetingPolicy(Request, 0, new() { StaffMayStand = true }, "试点", "党委会", Get<HubCalendar>().DateOf(Now))));
         Assert.Null(await StandAsync(Role.Publicist));
-        Assert.Equal(Rulebook.OfficeFinance, await StandAsync(Role.Finance));
+        Assert.Equal(OfficeRefusals.Finance, await StandAsync(Role.Finance));
         await PassAsync<PostClock>(TimeSpan.FromDays(3));
         Assert.Equal(PostStage.Unfilled, (await PostAsync()).Election.Stage);
 

@@ -120,7 +120,7 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
 
         Assert.True((await gathering.Do(new Enter(HubFixture.Secretary, "desk", Watching: true))).Entrance!.MaySpeak);
         Assert.Equal(1, (await gathering.Counts()).Inside);
-        Assert.Equal(Rulebook.OfficerOnly, (await gathering.Do(new Enter(HubFixture.Actor("m-1"), "desk", Watching: true))).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await gathering.Do(new Enter(HubFixture.Actor("m-1"), "desk", Watching: true))).Refusal);
     }
 
     [Fact]
@@ -195,11 +195,11 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
         Task<RoomAnswer> Remind(string member, string by = "m-secretary") =>
             gathering.Do(new Remind(by == "m-secretary" ? HubFixture.Secretary : HubFixture.Actor(by), member));
 
-        Assert.Equal(Rulebook.OfficerOnly, (await Remind("m-2", by: "m-1")).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await Remind("m-2", by: "m-1")).Refusal);
         Assert.Equal(Rulebook.NotFound, (await Remind("m-77")).Refusal);
         Assert.Null((await Remind("m-1")).Refusal);
         Assert.Null((await Remind("m-2")).Refusal);
-        Assert.Equal(Rulebook.AgainTooSoon, (await Remind("m-2")).Refusal);
+        Assert.Equal(GatheringRefusals.AgainTooSoon, (await Remind("m-2")).Refusal);
         Assert.Equal([("room.remind", "m-2")], gathering.Stored.Audit.Select(static a => (a.Action, a.Detail)));
 
         // Whoever opens the console next sees it.
@@ -208,7 +208,7 @@ public sealed class AttendanceTests(HubFixture hub) : IClassFixture<HubFixture>
 
         Assert.Null((await gathering.Do(new SummonAgain(HubFixture.Secretary))).Refusal);
         Assert.NotNull((await gathering.Status("m-3")).RemindedAt);
-        Assert.Equal(Rulebook.AgainTooSoon, (await Remind("m-3")).Refusal);
+        Assert.Equal(GatheringRefusals.AgainTooSoon, (await Remind("m-3")).Refusal);
         await gathering.Pass(TimeSpan.FromMinutes(1));
         Assert.Null((await Remind("m-3")).Refusal);
     }

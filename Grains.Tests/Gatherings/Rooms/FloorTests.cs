@@ -35,7 +35,7 @@ public sealed class FloorTests(HubFixture hub) : IClassFixture<HubFixture>
         await Give(gathering);
         await Raise(gathering, "m-2");
         await Raise(gathering, "m-3", order: true);
-        Assert.Equal(Rulebook.OfficerOnly, (await gathering.Do(new LowerAllHands(HubFixture.Actor("m-2")))).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await gathering.Do(new LowerAllHands(HubFixture.Actor("m-2")))).Refusal);
 
         Assert.Null((await gathering.Do(new LowerAllHands(HubFixture.Secretary))).Refusal);
         Assert.Null((await gathering.Do(new LowerAllHands(HubFixture.Secretary))).Refusal);

@@ -69,7 +69,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var (successor, caller) = (await Holder(unit, unit, Role.Secretary), await Holder(root, root, Role.Secretary));
         await hub.Database.Execute($"update office set since = {now.AddDays(-1)} where member = {successor.Member}");
 
-        Assert.Equal((Rulebook.LatePeople, null), (await EnterWith(successor.Member), await EnterWith(former)));
+        Assert.Equal((VoteRefusals.LatePeople, null), (await EnterWith(successor.Member), await EnterWith(former)));
 
         async Task<Refusal?> EnterWith(string present) => (await hub.Services.GetRequiredService<LateEntries>().Enter(
             caller, root.Id, new EnterLate(People.Request(), GatheringType.Secretaries, "联席会", now.AddDays(-2).ToUnixTimeMilliseconds(), 60, [present]))).Refusal;
@@ -180,7 +180,7 @@ public abstract class KindSuite(GrainsOverStorage hub)
             }
 
             // Reasons for 请假 are on the roster, for those who keep the attendance.
-            Assert.Equal((Rulebook.OfficerOnly, false), (RosterScope.AskRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder)));
+            Assert.Equal((RightRefusals.OfficerOnly, false), (RosterScope.AskRoster(meeting, holder), RosterScope.KeepsAttendance(meeting, holder)));
             Assert.Null(await Do(meeting, new Close(secretary)));
             Assert.Equal(Rulebook.NotFound, await Sign(meeting, holder));
         }
@@ -196,14 +196,14 @@ public abstract class KindSuite(GrainsOverStorage hub)
         var (secretary, holder) = (await Holder(branch, branch, Role.Secretary), await Holder(branch, branch, post));
         foreach (var type in new[] { OrganisationalLife, DemocraticLife })
         {
-            Assert.Equal(Rulebook.OfficerOnly, await Summoning.Ask(holder, Row(branch), type));
+            Assert.Equal(RightRefusals.OfficerOnly, await Summoning.Ask(holder, Row(branch), type));
             var charter = Summoning.Charter(holder, Row(branch), type) with { Id = Scene.Id("g-"), Topic = "例会" };
-            Assert.Equal(Rulebook.OfficerOnly, (await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(holder, charter, RoomLimits.DefaultLength)).Refusal);
+            Assert.Equal(RightRefusals.OfficerOnly, (await hub.Grains.GetGrain<IGatheringGrain>(charter.Id).Summon(holder, charter, RoomLimits.DefaultLength)).Refusal);
         }
 
         foreach (var type in new[] { Lesson, OrganisationalLife })
         {
-            Assert.Equal(Rulebook.OfficerOnly, await EnterLater(holder, type));
+            Assert.Equal(RightRefusals.OfficerOnly, await EnterLater(holder, type));
             Assert.Null(await EnterLater(secretary, type));
         }
 

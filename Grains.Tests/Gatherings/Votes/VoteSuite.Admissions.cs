@@ -23,19 +23,19 @@ public abstract partial class VoteSuite
             Assert.Null(await meeting.Do(new SendOpinion(person, Choice.Aye), voter));
         }
 
-        Assert.Equal(Rulebook.RightGuestHere, await meeting.Do(new SendOpinion(person, Choice.Aye), _committee.Chair));
+        Assert.Equal(RightRefusals.GuestHere, await meeting.Do(new SendOpinion(person, Choice.Aye), _committee.Chair));
         await meeting.Restart(after: TimeSpan.FromHours(1));
-        Assert.Equal(Rulebook.OpinionLate, await meeting.Do(new SendOpinion(person, Choice.Aye), meeting.Voters[59]));
+        Assert.Equal(VoteRefusals.OpinionLate, await meeting.Do(new SendOpinion(person, Choice.Aye), meeting.Voters[59]));
         await meeting.Enter(..30);
         Assert.Equal("vote.gate", (await meeting.Open(VoteMethod.Phone, BranchVotes.Admission, person))?.Rule);
         await meeting.Enter(30..31);
-        Assert.Equal(Rulebook.VoteSecret, await meeting.Open(VoteMethod.Open, BranchVotes.Admission, person));
+        Assert.Equal(VoteRefusals.Secret, await meeting.Open(VoteMethod.Open, BranchVotes.Admission, person));
         Assert.Null(await meeting.Open(VoteMethod.Phone, BranchVotes.Admission, person));
         await meeting.Cast(..26, Choice.Aye);
         await meeting.Cast(26..31, Choice.No);
         await meeting.Restart();
         await meeting.Enter(31..32);
-        Assert.Equal(Rulebook.VoteWritten, await meeting.Do(meeting.Ballot(meeting.Voters[31], Choice.No)));
+        Assert.Equal(VoteRefusals.Written, await meeting.Do(meeting.Ballot(meeting.Voters[31], Choice.No)));
 
         var vote = await meeting.Close();
         Assert.True(vote is { Needed: 31, Result: { Ayes: 31, Noes: 5, Written: 5, Passed: true } });
@@ -80,15 +80,15 @@ public abstract partial class VoteSuite
     {
         var general = await VotingMeeting.Found(hub, 3, _committee, NodeKind.GeneralBranch);
         var branch = await Seated(await VotingMeeting.Found(hub, 3, general));
-        Assert.Equal(Rulebook.AdmissionReview, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, (await Person(branch, Category.Candidate)).Member));
+        Assert.Equal(DevelopmentRefusals.AdmissionReview, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, (await Person(branch, Category.Candidate)).Member));
         var (person, day) = (await Candidate(branch), Today);
         await branch.OnPaper(BranchVotes.Admission, person, 3, 0);
         Assert.Equal(Category.Candidate, (await FileOf(person)).Stage);
-        Assert.Equal(Rulebook.AdmissionDecided, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, person));
+        Assert.Equal(DevelopmentRefusals.AdmissionDecided, await branch.Open(VoteMethod.Paper, BranchVotes.Admission, person));
 
         hub.Clock.Advance(TimeSpan.FromDays(50));
         Assert.Single(await ((IDesk)Get<Admissions>()).Waits(_committee.Chair, hub.Clock.GetUtcNow(), default));
-        Assert.Equal(Rulebook.VoteTopic, await (await Seated(general)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
+        Assert.Equal(VoteRefusals.Topic, await (await Seated(general)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
         await (await Seated(_committee)).OnPaper(ApprovalVotes.Topic, person, 4, 3);
         var file = await FileOf(person);
         Assert.Equal((Category.Probationary, day, day.AddYears(1)), (file.Stage, file.Since, file.Due));
@@ -102,11 +102,11 @@ public abstract partial class VoteSuite
         await branch.OnPaper(BranchVotes.Admission, person, 3, 0);
         Assert.Single(await Get<Admissions>().Waiting(branch.Node.Path, due));
         hub.Clock.Advance(TimeSpan.FromDays(due.DayNumber - Today.DayNumber + 1));
-        Assert.Equal(Rulebook.AdmissionLapsed, await (await Seated(_committee)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
+        Assert.Equal(DevelopmentRefusals.AdmissionLapsed, await (await Seated(_committee)).Open(VoteMethod.Paper, ApprovalVotes.Topic, person));
         await (await Seated(branch)).OnPaper(BranchVotes.Admission, person, 3, 0);
         await _committee.OnPaper(ApprovalVotes.Topic, person, 3, 4);
         Assert.Equal([AdmissionState.Lapsed, AdmissionState.Rejected], (await Get<Admissions>().Of(person, Today)).Select(static one => one.State));
-        Assert.Equal(Rulebook.AdmissionDecided, await FromPaper(person, Today));
+        Assert.Equal(DevelopmentRefusals.AdmissionDecided, await FromPaper(person, Today));
         Assert.Equal(Category.Candidate, (await FileOf(person)).Stage);
     }
 
@@ -114,7 +114,7 @@ public abstract partial class VoteSuite
     public async Task A_conversion_waits_for_the_end_of_probation_from_which_membership_age_counts()
     {
         var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
-        Assert.Equal(Rulebook.DevelopmentProbation, await branch.Open(VoteMethod.Paper, BranchVotes.Conversion, await Probationer(branch, days: 364)));
+        Assert.Equal(DevelopmentRefusals.Probation, await branch.Open(VoteMethod.Paper, BranchVotes.Conversion, await Probationer(branch, days: 364)));
         var person = await Probationer(branch, days: 400);
         await branch.OnPaper(BranchVotes.Conversion, person, 2, 1);
         var before = await FileOf(person);
@@ -129,7 +129,7 @@ public abstract partial class VoteSuite
         var branch = await Seated(await VotingMeeting.Found(hub, 3, _committee));
         var person = await Probationer(branch, days: 400);
         var before = await FileOf(person);
-        Assert.Equal(Rulebook.AdmissionOrder, await branch.Open(VoteMethod.Paper, BranchVotes.Cancellation, person));
+        Assert.Equal(DevelopmentRefusals.AdmissionOrder, await branch.Open(VoteMethod.Paper, BranchVotes.Cancellation, person));
         foreach (var topic in new[] { BranchVotes.Conversion, BranchVotes.Extension, BranchVotes.Cancellation })
         {
             Assert.Equal([topic], await Offered(branch));
@@ -148,7 +148,7 @@ public abstract partial class VoteSuite
         var person = await Probationer(branch, days: 400);
         await branch.OnPaper(BranchVotes.Conversion, person, 0, 3);
         branch.Id = (await EnterLate(branch, came: 3, daysAgo: 5)).Result;
-        Assert.Equal(Rulebook.AdmissionDecided, await branch.Open(VoteMethod.Paper, BranchVotes.Conversion, person));
+        Assert.Equal(DevelopmentRefusals.AdmissionDecided, await branch.Open(VoteMethod.Paper, BranchVotes.Conversion, person));
         Assert.Empty(await Offered(branch));
     }
 
@@ -214,14 +214,14 @@ public abstract partial class VoteSuite
     {
         var nearer = await VotingMeeting.Found(hub, 3, _committee, NodeKind.Committee);
         var person = (await Person(await VotingMeeting.Found(hub, 3, nearer), Category.Candidate)).Member;
-        Assert.Equal(Rulebook.AdmissionApprover, await FromPaper(person, Today));
+        Assert.Equal(DevelopmentRefusals.AdmissionApprover, await FromPaper(person, Today));
 
         var policy = new SetMeetingPolicy(People.Request(), 0, new MeetingPolicy { NotApproving = [nearer.Node.Id] }, "未获授权", "县委文件", Today);
-        Assert.Equal(Rulebook.PolicyOnly, await Get<MeetingPolicies>().Set(nearer.Chair, policy));
+        Assert.Equal(RightRefusals.PolicyOnly, await Get<MeetingPolicies>().Set(nearer.Chair, policy));
         Assert.Null(await Get<MeetingPolicies>().Set(_committee.Chair, policy));
         var click = new TakeStep(People.Request(), DevelopmentStep.Admitted, Today, "记录");
-        Assert.Equal(Rulebook.AdmissionByVote, await Get<DevelopmentService>().Take(_committee.Chair, person, click));
-        Assert.Equal(Rulebook.AdmissionHistory, await FromPaper(person, Today.AddDays(-1), ayes: 30));
+        Assert.Equal(DevelopmentRefusals.AdmissionByVote, await Get<DevelopmentService>().Take(_committee.Chair, person, click));
+        Assert.Equal(DevelopmentRefusals.AdmissionHistory, await FromPaper(person, Today.AddDays(-1), ayes: 30));
         Assert.Null(await FromPaper(person, Today.AddDays(-1)));
     }
 
@@ -234,7 +234,7 @@ public abstract partial class VoteSuite
         Assert.Equal(new DateOnly(2002, 7, 1), (await Get<DevelopmentService>().Board(meeting.Node.Path, default))[0].Due);
         await meeting.Summon();
         await meeting.OnSite(..);
-        Assert.Equal(Rulebook.DevelopmentProbation, await meeting.Open(VoteMethod.Paper, BranchVotes.Conversion, early));
+        Assert.Equal(DevelopmentRefusals.Probation, await meeting.Open(VoteMethod.Paper, BranchVotes.Conversion, early));
         Assert.True((await meeting.OnPaper(BranchVotes.Conversion, due, 3, 0)).Result!.Passed);
     }
 
@@ -244,13 +244,13 @@ public abstract partial class VoteSuite
         var branch = await VotingMeeting.Found(hub, 3, _committee);
         var (candidate, probationer) = ((await Person(branch, Category.Candidate)).Member, (await Person(branch, Category.Probationary)).Member);
         var (yesterday, joined) = (Today.AddDays(-1), Today.AddMonths(-7));
-        Assert.Equal(Rulebook.AdmissionNotHistory, await FromPaper(candidate, Today));
-        Assert.Equal(Rulebook.AdmissionNotHistory, await Take(candidate, DevelopmentStep.Admitted, yesterday, new(new(3, 3, 3), new(7, 7, 7), Today)));
-        Assert.Equal(Rulebook.AdmissionHistory, await Take(candidate, DevelopmentStep.Admitted, yesterday, new(new(1, 1, 1), new(1, 1, 1), yesterday)));
+        Assert.Equal(DevelopmentRefusals.AdmissionNotHistory, await FromPaper(candidate, Today));
+        Assert.Equal(DevelopmentRefusals.AdmissionNotHistory, await Take(candidate, DevelopmentStep.Admitted, yesterday, new(new(3, 3, 3), new(7, 7, 7), Today)));
+        Assert.Equal(DevelopmentRefusals.AdmissionHistory, await Take(candidate, DevelopmentStep.Admitted, yesterday, new(new(1, 1, 1), new(1, 1, 1), yesterday)));
 
         await hub.Database.Execute($"update member set joined_on = {joined} where id in ({candidate}, {probationer})");
-        Assert.Equal(Rulebook.DevelopmentJoined, await FromPaper(candidate, joined.AddDays(-1)));
-        Assert.Equal(Rulebook.DevelopmentJoined, await Take(probationer, DevelopmentStep.Recorded, joined.AddDays(-1)));
+        Assert.Equal(DevelopmentRefusals.Joined, await FromPaper(candidate, joined.AddDays(-1)));
+        Assert.Equal(DevelopmentRefusals.Joined, await Take(probationer, DevelopmentStep.Recorded, joined.AddDays(-1)));
         Assert.Null(await Take(probationer, DevelopmentStep.Recorded, joined));
 
         Task<Refusal?> Take(string person, DevelopmentStep step, DateOnly day, PaperHistory? paper = null) =>
@@ -264,7 +264,7 @@ public abstract partial class VoteSuite
     {
         var (person, corrections) = (await Person(_committee, category), Get<CorrectionService>());
         var filed = await corrections.File(person.Member, new FileCorrection(People.Request(), CorrectionField.Category, wanted, "登记有误"));
-        Assert.Equal(Rulebook.AdmissionByVote, (await corrections.Decide(_committee.Chair, filed.Result, new(People.Request(), true, ""))).Refusal);
+        Assert.Equal(DevelopmentRefusals.AdmissionByVote, (await corrections.Decide(_committee.Chair, filed.Result, new(People.Request(), true, ""))).Refusal);
     }
 
     private static async Task<VotingMeeting> Seated(VotingMeeting organisation)

@@ -25,7 +25,7 @@ public abstract partial class VoteSuite
         await meeting.Summon();
         await meeting.Enter(..);
         Assert.Null(await meeting.Open());
-        Assert.Equal(Rulebook.RightGuestHere, await meeting.Do(meeting.Ballot(sent, Choice.Aye)));
+        Assert.Equal(RightRefusals.GuestHere, await meeting.Do(meeting.Ballot(sent, Choice.Aye)));
         await meeting.Cast(1..3, Choice.Aye);
         Assert.True(await meeting.Close() is { Needed: 2, Result: { Ayes: 2, Passed: true } });
     }

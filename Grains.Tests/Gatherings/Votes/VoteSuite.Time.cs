@@ -1,4 +1,3 @@
-using Grains.Core;
 using Grains.Gatherings;
 using Grains.Registry;
 
@@ -15,10 +14,10 @@ public abstract partial class VoteSuite
         Assert.Null(await meeting.Do(new AnnounceVote(person, On: true)));
         hub.Clock.Advance(TimeSpan.FromHours(1));
 
-        Assert.Equal(Rulebook.OpinionLate, await meeting.Do(new SendOpinion(person, Choice.Aye), voter));
-        Assert.Equal(Rulebook.ExcuseLate, await meeting.Do(new ExcuseMember(voter, voter.Member, "出差")));
-        Assert.Equal(Rulebook.HasOpened, await meeting.Do(new AnnounceVote(person, On: false)));
-        Assert.Equal(Rulebook.HasOpened, await meeting.Do(new CancelMeeting(meeting.Chair, "改期")));
+        Assert.Equal(VoteRefusals.OpinionLate, await meeting.Do(new SendOpinion(person, Choice.Aye), voter));
+        Assert.Equal(GatheringRefusals.ExcuseLate, await meeting.Do(new ExcuseMember(voter, voter.Member, "出差")));
+        Assert.Equal(GatheringRefusals.HasOpened, await meeting.Do(new AnnounceVote(person, On: false)));
+        Assert.Equal(GatheringRefusals.HasOpened, await meeting.Do(new CancelMeeting(meeting.Chair, "改期")));
         Assert.Null(await meeting.Do(new ExcuseMember(meeting.Chair, voter.Member, "出差")));
     }
 

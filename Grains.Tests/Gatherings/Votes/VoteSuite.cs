@@ -60,13 +60,13 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var meeting = await Meeting(3, inside: 3);
         var open = new OpenVote(new VoteRequest("v-1", Motions.Resolution, VoteMethod.Open, Title: "计划"));
-        Assert.Equal(Rulebook.ChairOnly, await meeting.Do(open, meeting.Voters[1]));
-        Assert.Equal(Rulebook.ChairOnly, await meeting.Do(open, _committee.Chair));
+        Assert.Equal(AgendaRefusals.ChairOnly, await meeting.Do(open, meeting.Voters[1]));
+        Assert.Equal(AgendaRefusals.ChairOnly, await meeting.Do(open, _committee.Chair));
         Assert.All(await Task.WhenAll(meeting.Do(open), meeting.Do(open)), Assert.Null);
-        Assert.Equal(Rulebook.VoteRunning, await meeting.Open());
-        Assert.Equal(Rulebook.VoteRunning, await meeting.Do(new Close(meeting.Chair)));
+        Assert.Equal(VoteRefusals.Running, await meeting.Open());
+        Assert.Equal(VoteRefusals.Running, await meeting.Do(new Close(meeting.Chair)));
         Assert.All(await Task.WhenAll(meeting.Do(new CloseVote("v-1")), meeting.Do(new CloseVote("v-1"))), Assert.Null);
-        Assert.Equal(Rulebook.VoteOver, await meeting.Do(new VoidVote("v-1", "不满意")));
+        Assert.Equal(VoteRefusals.Over, await meeting.Do(new VoidVote("v-1", "不满意")));
         Assert.Equal([VoteActions.Open, VoteActions.Close], await Audited(meeting));
     }
 
@@ -82,7 +82,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Enter(..6);
         await meeting.Cast(..4, Choice.Aye);
         await meeting.Cast(5..6, Choice.No);
-        Assert.Equal(Rulebook.VoteCast, await meeting.Do(meeting.Ballot(meeting.Chair, Choice.No, "second")));
+        Assert.Equal(VoteRefusals.Cast, await meeting.Do(meeting.Ballot(meeting.Chair, Choice.No, "second")));
         Assert.True(await meeting.SeenBy(0) is { Voted: true, Counts.Ballots: 5, Votes: [{ Result: null }] });
         Assert.Null(await meeting.Grain.VoteNames(meeting.Chair, meeting.Vote));
         Assert.True(await meeting.Close() is { Present: 6, Result: { Ayes: 4, Noes: 1 } });
@@ -92,7 +92,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Grain.VoteNames(_committee.Chair, meeting.Vote));
         await meeting.Restart();
         await meeting.Cast(..1, Choice.Aye);
-        Assert.Equal(Rulebook.VoteOver, await meeting.Do(meeting.Ballot(meeting.Voters[4], Choice.Aye)));
+        Assert.Equal(VoteRefusals.Over, await meeting.Do(meeting.Ballot(meeting.Voters[4], Choice.Aye)));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.OnSite(2..5);
         Assert.Null(await meeting.Open());
         await meeting.Cast(1..3, Choice.Aye);
-        Assert.Equal(Rulebook.VoteHands, await meeting.Do(new CloseVote(meeting.Vote, new Marks(2, 1, 0))));
+        Assert.Equal(VoteRefusals.Hands, await meeting.Do(new CloseVote(meeting.Vote, new Marks(2, 1, 0))));
         Assert.True(await meeting.Close(new Marks(2, 0, 0)) is { Present: 5, Result: { Ayes: 4, Hands: 2, Passed: true } });
         Assert.Contains(VoteActions.Hands, await Audited(meeting));
     }
@@ -123,14 +123,14 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Phones_need_5_voters_present_and_permission_from_above_for_at_most_a_year()
     {
         var meeting = await Meeting(6, inside: 4);
-        Assert.Equal(Rulebook.VotePhones, await meeting.Open(VoteMethod.Phone));
-        Assert.Equal(Rulebook.SuperiorOnly, await AllowPhones(meeting, Today, meeting.Chair));
-        Assert.Equal(Rulebook.PhonesUntil, await AllowPhones(meeting, Today.AddYears(1).AddDays(1)));
+        Assert.Equal(VoteRefusals.Phones, await meeting.Open(VoteMethod.Phone));
+        Assert.Equal(RightRefusals.SuperiorOnly, await AllowPhones(meeting, Today, meeting.Chair));
+        Assert.Equal(VoteRefusals.PhonesUntil, await AllowPhones(meeting, Today.AddYears(1).AddDays(1)));
         Assert.Null(await AllowPhones(meeting, Today.AddYears(1)));
-        Assert.Equal(Rulebook.VoteFewPhones, await meeting.Open(VoteMethod.Phone));
+        Assert.Equal(VoteRefusals.FewPhones, await meeting.Open(VoteMethod.Phone));
         Assert.False(await Get<PhonePermissions>().Allows(meeting.Node.Id, Today.AddYears(1).AddDays(1)));
         Assert.Null(await AllowPhones(meeting, until: null));
-        Assert.Equal(Rulebook.VotePhones, await meeting.Open(VoteMethod.Phone));
+        Assert.Equal(VoteRefusals.Phones, await meeting.Open(VoteMethod.Phone));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         var meeting = await Meeting(6, inside: 6);
         Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Open(VoteMethod.Phone));
         await meeting.Cast(..4, Choice.No);
-        Assert.Equal(Rulebook.VoteFewBallots, await meeting.Do(new CloseVote(meeting.Vote)));
+        Assert.Equal(VoteRefusals.FewBallots, await meeting.Do(new CloseVote(meeting.Vote)));
         Assert.Null(await meeting.Do(new VoidVote(meeting.Vote, "票数不足")));
         Assert.True(await meeting.Stored() is { State: VoteState.Void, Result: null });
     }
@@ -220,7 +220,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty(await Rows());
         await meeting.Restart();
         await meeting.Enter(..);
-        Assert.Equal(Rulebook.PollVoted, await meeting.Do(answers[0] with { ClientId = "second" }));
+        Assert.Equal(PollRefusals.Voted, await meeting.Do(answers[0] with { ClientId = "second" }));
 
         Assert.Null(await meeting.Do(new ClosePoll(meeting.Chair, form.Id)));
         await meeting.Restart();
@@ -244,7 +244,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Cast(..5, Choice.Aye);
         await meeting.Close();
         await meeting.Enter(5..);
-        Assert.Equal(Rulebook.VoteRepeated, await meeting.Open(VoteMethod.Phone));
+        Assert.Equal(VoteRefusals.Repeated, await meeting.Open(VoteMethod.Phone));
     }
 
     [Fact]
@@ -265,16 +265,16 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("vote.gate", (await meeting.Open(VoteMethod.Paper))?.Rule);
         await meeting.OnSite(..4);
         Assert.Null(await meeting.Open(VoteMethod.Paper));
-        Assert.Equal(Rulebook.VoteOnPaper, await meeting.Do(meeting.Ballot(meeting.Chair, Choice.Aye)));
-        Assert.Equal(Rulebook.PaperIssued, await meeting.Count(5, 0));
+        Assert.Equal(VoteRefusals.OnPaper, await meeting.Do(meeting.Ballot(meeting.Chair, Choice.Aye)));
+        Assert.Equal(VoteRefusals.PaperIssued, await meeting.Count(5, 0));
         Assert.Null(await meeting.Count(2, 2) ?? await meeting.Confirm(1) ?? await meeting.Confirm(1));
-        Assert.Equal(Rulebook.VoteScrutineerOnly, await meeting.Confirm(0));
-        Assert.Equal(Rulebook.VoteOnPaper, await meeting.Do(new CloseVote(meeting.Vote)));
+        Assert.Equal(VoteRefusals.ScrutineerOnly, await meeting.Confirm(0));
+        Assert.Equal(VoteRefusals.OnPaper, await meeting.Do(new CloseVote(meeting.Vote)));
 
         var stale = new ConfirmCount(meeting.Vote, (await meeting.SeenBy(2)).Entered!.Version);
         Assert.Null(await meeting.Count(3, 1));
         await meeting.Restart();
-        Assert.Equal(Rulebook.VoteRecounted, await meeting.Do(stale, meeting.Voters[2]));
+        Assert.Equal(VoteRefusals.Recounted, await meeting.Do(stale, meeting.Voters[2]));
         Assert.Null(await meeting.Confirm(2));
         Assert.True(await meeting.SeenBy(3) is { Entered: null, Votes: [{ Result: null }] });
         Assert.Null(await meeting.Confirm(1));
@@ -300,12 +300,12 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Null(await exclusions.Ask(meeting.Chair, meeting.Node.Id, new AskExclusion(People.Request(), away.Member, ExclusionGround.Abroad)));
         }
 
-        Assert.Equal(Rulebook.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
+        Assert.Equal(VoteRefusals.ExclusionConsent, await meeting.Open(topic: Exclusions.Topic));
         Assert.Single(await ((IDesk)exclusions).Waits(_committee.Chair, hub.Clock.GetUtcNow(), default));
         foreach (var asked in await exclusions.Of(meeting.Node.Id))
         {
             var consent = new DecideExclusion(People.Request(), ExclusionState.Consented);
-            Assert.Equal(Rulebook.SuperiorOnly, await exclusions.Decide(meeting.Chair, asked.Id, consent));
+            Assert.Equal(RightRefusals.SuperiorOnly, await exclusions.Decide(meeting.Chair, asked.Id, consent));
             Assert.Null(await exclusions.Decide(_committee.Chair, asked.Id, consent));
         }
 
@@ -314,9 +314,9 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.True(await meeting.Close() is { Base: 50, Passed: true });
         await meeting.Restart();
         var seen = await meeting.SeenBy(49);
-        Assert.Equal((45, Rulebook.VoteExcluded), (seen.Counts.Base, seen.WhyNot));
+        Assert.Equal((45, VoteRefusals.Excluded), (seen.Counts.Base, seen.WhyNot));
         Assert.Contains(new VoteGate(VoteRule.Election, 36), seen.Gates);
-        Assert.Equal(Rulebook.ExclusionFirst, await meeting.Open(topic: Exclusions.Topic));
+        Assert.Equal(VoteRefusals.ExclusionFirst, await meeting.Open(topic: Exclusions.Topic));
         Assert.All(await exclusions.Of(meeting.Node.Id), static one => Assert.Equal(ExclusionState.Voted, one.State));
     }
 
@@ -331,7 +331,7 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         await meeting.Grain.Tick();
         Assert.Equal((5, 7), ((await meeting.SeenBy(0)).Counts.Base, (await meeting.Close()).Base));
         Assert.Null(await meeting.Open());
-        Assert.Equal(Rulebook.VoteLost, await meeting.Do(meeting.Ballot(meeting.Voters[6], Choice.Aye)));
+        Assert.Equal(VoteRefusals.Lost, await meeting.Do(meeting.Ballot(meeting.Voters[6], Choice.Aye)));
         Assert.True(await meeting.Close() is { Base: 5, Present: 5, Needed: 3 });
 
         async Task Change(Actor who, string node, Category category) => Assert.Null(await Get<CommandRunner>().Run(
@@ -349,26 +349,26 @@ public abstract partial class VoteSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await meeting.Do(new Enter(guest, "phone")) ?? await meeting.Open() ?? await meeting.Do(meeting.Ballot(guest, Choice.Aye)));
         Assert.True(await meeting.Close() is { Base: 5, Present: 5, Result: { Ayes: 1, Granted: 1 } });
         Assert.Null(await AllowPhones(meeting, Today.AddDays(1)) ?? await meeting.Open(VoteMethod.Phone, "admission", await Candidate(meeting)));
-        Assert.Equal(Rulebook.VoteGranted, await meeting.Do(meeting.Ballot(guest, Choice.Aye)));
+        Assert.Equal(VoteRefusals.Granted, await meeting.Do(meeting.Ballot(guest, Choice.Aye)));
     }
 
     [Fact]
     public async Task A_meeting_entered_later_has_the_same_gate_sums_and_scrutineers_until_it_is_signed()
     {
         var meeting = await VotingMeeting.Found(hub, 13, _committee);
-        Assert.Equal(Rulebook.LateTime, (await Enter(7, daysAgo: 0)).Refusal);
+        Assert.Equal(VoteRefusals.LateTime, (await Enter(7, daysAgo: 0)).Refusal);
         meeting.Id = (await Enter(6, daysAgo: 4)).Result;
         Assert.Equal("vote.gate", (await meeting.Open(VoteMethod.Paper))?.Rule);
         meeting.Id = (await Enter(7)).Result;
-        Assert.Equal(Rulebook.VoteOnPaper, await meeting.Open());
+        Assert.Equal(VoteRefusals.OnPaper, await meeting.Open());
         Assert.Null(await meeting.Open(VoteMethod.Paper));
-        Assert.Equal(Rulebook.PaperIssued, await meeting.Count(8, 0));
+        Assert.Equal(VoteRefusals.PaperIssued, await meeting.Count(8, 0));
         Assert.Single(await Get<VoteQueries>().ToConfirm(meeting.Voters[1].Member, default));
-        Assert.Equal(Rulebook.VoteRunning, (await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
+        Assert.Equal(VoteRefusals.Running, (await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
         Assert.Null(await meeting.Count(7, 0) ?? await meeting.Confirm(1) ?? await meeting.Confirm(2));
         Assert.True(await meeting.Stored() is { Base: 13, Present: 7, Passed: true });
         Assert.Null((await meeting.Grain.Sign(meeting.Chair, 1, "", null)).Refusal);
-        Assert.Equal(Rulebook.NotOpen, await meeting.Open(VoteMethod.Paper));
+        Assert.Equal(GatheringRefusals.NotOpen, await meeting.Open(VoteMethod.Paper));
 
         Task<CommandOutcome> Enter(int came, int daysAgo = 3) => EnterLate(meeting, came, daysAgo);
     }

@@ -81,14 +81,14 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((1, 2, 1), await CallsAsync());
         Assert.Null(await AskAsync(new SummonAgain(_people.Officer)));
         Assert.Equal((1, 2, 2), await CallsAsync());
-        Assert.Equal(Rulebook.AgainTooSoon, await AskAsync(new SummonAgain(_people.Officer)));
+        Assert.Equal(GatheringRefusals.AgainTooSoon, await AskAsync(new SummonAgain(_people.Officer)));
 
         gathering = await SummonAsync();
         Assert.Null(await AskAsync(new Enter(_people.Officer, "d-1")));
         Assert.Null(await AskAsync(new Remind(_people.Officer, _people.Member.Member)));
         Assert.Null(await AskAsync(new Remind(_people.Officer, other.Member)));
         // Nobody is left whom it would call.
-        Assert.Equal(Rulebook.AgainTooSoon, await AskAsync(new SummonAgain(_people.Officer)));
+        Assert.Equal(GatheringRefusals.AgainTooSoon, await AskAsync(new SummonAgain(_people.Officer)));
         Assert.Equal((1, 2, 2), await CallsAsync());
 
         async Task<Refusal?> AskAsync(RoomCommand command) => (await hub.Grains.GetGrain<IGatheringGrain>(gathering).Submit("n", [command]))[0].Refusal;
@@ -111,7 +111,7 @@ public abstract class InboxSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.NotNull((await room.Submit("n", [new Enter(_people.Officer, "d-1")]))[0].Refusal);
         await hub.UpAsync();
 
-        Assert.Equal(Rulebook.AgainTooSoon, (await room.Submit("n", [new Remind(_people.Officer, _people.Member.Member)]))[0].Refusal);
+        Assert.Equal(GatheringRefusals.AgainTooSoon, (await room.Submit("n", [new Remind(_people.Officer, _people.Member.Member)]))[0].Refusal);
     }
 
     [Fact]

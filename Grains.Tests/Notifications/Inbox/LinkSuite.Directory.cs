@@ -22,7 +22,7 @@ public abstract partial class LinkSuite
         Assert.Equal(0, await CountAsync());
         Assert.Single(await Runs.Troubles(hub.Clock.Now(), Scene.None));
         Assert.Equal(RunState.Done, (await RunAsync(Present(2_309 - 115))).State);
-        Assert.Equal(Rulebook.DirectoryDecided, await Runs.Decide("hub", doubtful.Id, accept: true));
+        Assert.Equal(DirectoryRefusals.Decided, await Runs.Decide("hub", doubtful.Id, accept: true));
         Assert.Equal((115, 0), (await CountAsync(), (await RunAsync(Present(2_309))).Leavers));
         Assert.Equal(0, await CountAsync());
     }

@@ -79,15 +79,15 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         await _scene.OfficeAsync(keeper, branch, Role.Organisation);
         var by = (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(keeper.Id, Scene.None))!;
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
-        Assert.Equal(Rulebook.StaffNumberShape, await SetAsync(plain, "张三"));
+        Assert.Equal(AccountRefusals.StaffNumberShape, await SetAsync(plain, "张三"));
         Assert.Null(await SetAsync(plain, "O1"));
         Assert.Null(await SetAsync(rising, "O2"));
 
         await hub.Database.Execute($"insert into office (member, node, role, since) values ({rising.Id}, {branch.Id}, 'Secretary', {hub.Clock.GetUtcNow().AddMilliseconds(1)})");
         hub.Clock.Advance(TimeSpan.FromMinutes(1));
 
-        Assert.Equal(Rulebook.StaffNumberAbove, await SetAsync(rising, "O3"));
-        Assert.Equal(Rulebook.StaffNumberAbove, await SetAsync(keeper, "O3"));
+        Assert.Equal(AccountRefusals.StaffNumberAbove, await SetAsync(rising, "O3"));
+        Assert.Equal(AccountRefusals.StaffNumberAbove, await SetAsync(keeper, "O3"));
         Assert.Null(await WhoAsync(new OutsidePerson("idp rising", "O2")));
         Assert.Equal(plain.Id, await WhoAsync(new OutsidePerson("idp plain", "O1")));
         Assert.True(await IdentityLock.IsOn(hub.Database, plain.Id));
@@ -126,7 +126,7 @@ public abstract partial class LinkSuite(GrainsOverStorage hub)
         await Links.Link(rising[0].Id, Provider.Oidc, people[0].Subject);
         Assert.Equal(rising[0].Id, await WhoAsync(people[0]));
         // Nor can the branch switch off that officer's sign-in by giving the same phone to a second member.
-        Assert.Equal(Rulebook.CorrectionPhone, await CorrectPhoneAsync(await _scene.MemberAsync(branch), people[1].Phone));
+        Assert.Equal(CorrectionRefusals.Phone, await CorrectPhoneAsync(await _scene.MemberAsync(branch), people[1].Phone));
 
         async Task<Actor> ActorAsync(RosterMember member) => (await hub.Services.GetRequiredService<IOrganisationStore>().Actor(member.Id, Scene.None))!;
 

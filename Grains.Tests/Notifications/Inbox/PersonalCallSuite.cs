@@ -168,7 +168,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         var reminders = new MeetingReminders(hub.Database);
         await WakeAsync(reminders);
         var opensAt = hub.Clock.Now().AddHours(2);
-        Assert.Equal(Rulebook.OfficerOnly, await MoveAsync(_people.Member));
+        Assert.Equal(RightRefusals.OfficerOnly, await MoveAsync(_people.Member));
 
         Assert.Null(await MoveAsync(_people.Officer));
 
@@ -184,7 +184,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromMinutes(60));
         await room.Tick();
         Assert.Empty(await WaitsOfAsync());
-        Assert.Equal(Rulebook.HasOpened, await MoveAsync(_people.Officer));
+        Assert.Equal(GatheringRefusals.HasOpened, await MoveAsync(_people.Officer));
 
         async Task<Refusal?> MoveAsync(Actor by) => (await room.Submit("n", [new Reschedule(by, opensAt)]))[0].Refusal;
 
@@ -207,7 +207,7 @@ public abstract class PersonalCallSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Equal(called, (await LinesAsync(charter.Id)).Count);
         // An officer may still call everybody, unless it was not held.
-        Assert.Equal(called == 0 ? Rulebook.NotOpen : null, (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal);
+        Assert.Equal(called == 0 ? GatheringRefusals.NotOpen : null, (await room.Submit("n", [new SummonAgain(_people.Officer)]))[0].Refusal);
         Assert.Equal(called, (await LinesAsync(charter.Id)).Select(static it => it.Member).Distinct().Count());
     }
 

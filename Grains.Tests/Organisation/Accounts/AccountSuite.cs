@@ -63,13 +63,13 @@ public abstract class AccountSuite(DatabaseFixture fixture)
         var (member, clock, factors, secret) = await WithAppAsync();
         for (var attempt = 0; attempt < SecondFactors.Free; attempt++)
         {
-            Assert.Equal((Rulebook.FactorWrong, null), await factors.TryApp(member, "wrong"));
+            Assert.Equal((AccountRefusals.FactorWrong, null), await factors.TryApp(member, "wrong"));
         }
 
-        Assert.Equal((Rulebook.SignInTooMany, TimeSpan.FromSeconds(30)), await RightAsync());
+        Assert.Equal((AccountRefusals.SignInTooMany, TimeSpan.FromSeconds(30)), await RightAsync());
         clock.Advance(TimeSpan.FromSeconds(30));
         await factors.TryApp(member, "wrong");
-        Assert.Equal((Rulebook.SignInTooMany, TimeSpan.FromSeconds(60)), await RightAsync());
+        Assert.Equal((AccountRefusals.SignInTooMany, TimeSpan.FromSeconds(60)), await RightAsync());
         Assert.True(await factors.TryRecovery(member, static hash => hash == "recovery"));
         clock.Advance(TimeSpan.FromSeconds(60));
         Assert.Equal((null, null), await RightAsync());

@@ -40,7 +40,7 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(Rulebook.Uncertain, await Clubs.Link(_tree.Officer, _branch, link));
         await hub.UpAsync();
         Assert.Null(await Clubs.Link(_tree.Officer, _branch, link));
-        Assert.Equal(Rulebook.TreeSame, await LinkAsync(_tree.Officer, _club, _branch));
+        Assert.Equal(TreeRefusals.Same, await LinkAsync(_tree.Officer, _club, _branch));
         await HoldAsync();
         await HoldAsync();
         Assert.Equal((0, 2), await ActivityAsync());
@@ -64,14 +64,14 @@ public abstract class ClubSuite(GrainsOverStorage hub) : IAsyncLifetime
         var other = await _tree.FoundAsync(_tree.Root.Id, "乙党支部");
         var alliance = await _tree.FoundAsync(_tree.Root.Id, "联盟", NodeKind.Alliance);
         var (leader, member) = (await ActorAsync(_leader), await ActorAsync(await _tree.MemberAsync(_branch)));
-        Assert.Equal(Rulebook.TreeOfficer, await LinkAsync(leader, _club, _branch));
-        Assert.Equal(Rulebook.ClubMember, await LinkAsync(_tree.Officer, _club, other));
-        Assert.Equal(Rulebook.ClubBranch, await LinkAsync(_tree.Officer, _club, alliance));
+        Assert.Equal(TreeRefusals.Officer, await LinkAsync(leader, _club, _branch));
+        Assert.Equal(ClubRefusals.Member, await LinkAsync(_tree.Officer, _club, other));
+        Assert.Equal(ClubRefusals.Branch, await LinkAsync(_tree.Officer, _club, alliance));
         Assert.Equal(Rulebook.NotFound, await LinkAsync(_tree.Officer, "l-none", _branch));
         Assert.Equal(Rulebook.NotFound, await LinkAsync(_tree.Officer, _branch, _branch));
-        Assert.Equal(Rulebook.TreeSame, await UnlinkAsync(_tree.Officer));
+        Assert.Equal(TreeRefusals.Same, await UnlinkAsync(_tree.Officer));
         Assert.Null(await LinkAsync(_tree.Officer, _club, _branch));
-        Assert.Equal(Rulebook.ClubOfficer, await UnlinkAsync(member));
+        Assert.Equal(ClubRefusals.Officer, await UnlinkAsync(member));
         Assert.Null(await UnlinkAsync(_tree.Officer));
     }
 

@@ -80,7 +80,7 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(3, (await Enterprises.One(buyer))!.Party);
         Assert.Equal(["merged", "amended", "covered", "registered"], (await Enterprises.Changes(id)).Select(static c => c.Cause));
         Assert.Equal("老字号", (await Enterprises.Changes(id))[1].Name);
-        await Refuse(Rulebook.EnterpriseEnded, new Asked(id, new AmendEnterprise(Request(), "再改", "", "", 0)));
+        await Refuse(EnterpriseRefusals.Ended, new Asked(id, new AmendEnterprise(Request(), "再改", "", "", 0)));
     }
 
     [Fact]
@@ -104,10 +104,10 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
             {
                 var head = await Person("席位代表", _street, Category.SeatHolder);
                 await Do(new Asked(id, new GrantSeat(Request(), head.Name, head.Number)));
-                await Refuse(Rulebook.SeatTaken, new Asked(id, new GrantSeat(Request(), head.Name, head.Number)));
+                await Refuse(EnterpriseRefusals.SeatTaken, new Asked(id, new GrantSeat(Request(), head.Name, head.Number)));
                 Assert.Equal(new CoverCount(UnitCover.Joint, 6, 1), Assert.Single(await Enterprises.Coverage(_tree.Root.Path)));
                 await Do(new Asked(id, new EndSeat(Request())));
-                await Refuse(Rulebook.SeatNone, new Asked(id, new EndSeat(Request())));
+                await Refuse(EnterpriseRefusals.SeatNone, new Asked(id, new EndSeat(Request())));
                 Assert.Empty((await _tree.Store.Actor(head.Id, default))!.Memberships);
             }
         }
@@ -126,21 +126,21 @@ public abstract class EnterpriseSuite(GrainsOverStorage hub) : IAsyncLifetime
         var other = await _tree.MemberAsync(_street);
         await _tree.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(other, Role.Publicity, _street)] });
         var stranger = (await _tree.Store.Actor(other, default))!;
-        await Refuse(Rulebook.EnterpriseId, new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street)));
+        await Refuse(EnterpriseRefusals.Id, new Asked("", new RegisterEnterprise(Request(), "e-short", "甲", "", "", 0, _street)));
         await Refuse(Rulebook.Conflict, new Asked("", new RegisterEnterprise(Request(), id, "甲", "", "", 0, _street)));
-        await Refuse(Rulebook.EnterpriseName, new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street)));
-        await Refuse(Rulebook.EnterpriseFields, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", -1, _street)));
-        await Refuse(Rulebook.TreeOfficer, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", 0, _street), stranger));
-        await Refuse(Rulebook.TreeOfficer, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, ""), stranger));
-        await Refuse(Rulebook.EnterpriseMember, new Asked(id, new DeclareMember(Request(), "李四", Category.Full, person.Number)));
-        await Refuse(Rulebook.NumberCheck, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number[..18] + ((person.Number[18] - '0' + 1) % 10))));
+        await Refuse(EnterpriseRefusals.Name, new Asked("", new RegisterEnterprise(Request(), NewId(), " ", "", "", 0, _street)));
+        await Refuse(EnterpriseRefusals.Fields, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", -1, _street)));
+        await Refuse(TreeRefusals.Officer, new Asked("", new RegisterEnterprise(Request(), NewId(), "甲", "", "", 0, _street), stranger));
+        await Refuse(TreeRefusals.Officer, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, ""), stranger));
+        await Refuse(EnterpriseRefusals.Member, new Asked(id, new DeclareMember(Request(), "李四", Category.Full, person.Number)));
+        await Refuse(RightRefusals.NumberCheck, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number[..18] + ((person.Number[18] - '0' + 1) % 10))));
         await Do(new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number)));
-        await Refuse(Rulebook.EnterpriseDeclared, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number)));
-        await Refuse(Rulebook.EnterpriseFull, new Asked("", new FoundNode(Request(), NodeKind.Branch, "太小党支部", _street, "", "", id)));
-        await Refuse(Rulebook.SeatMember, new Asked(id, new GrantSeat(Request(), "张三", person.Number)));
+        await Refuse(EnterpriseRefusals.Declared, new Asked(id, new DeclareMember(Request(), "张三", Category.Full, person.Number)));
+        await Refuse(EnterpriseRefusals.Full, new Asked("", new FoundNode(Request(), NodeKind.Branch, "太小党支部", _street, "", "", id)));
+        await Refuse(EnterpriseRefusals.SeatMember, new Asked(id, new GrantSeat(Request(), "张三", person.Number)));
         var alliance = await _tree.FoundAsync(_street, "联盟", NodeKind.Alliance);
-        await Refuse(Rulebook.EnterpriseCover, new Asked(id, new CoverEnterprise(Request(), alliance)));
-        await Refuse(Rulebook.TreeNotEmpty, new Asked(_street, new DissolveNode(Request(), "")));
+        await Refuse(EnterpriseRefusals.Cover, new Asked(id, new CoverEnterprise(Request(), alliance)));
+        await Refuse(TreeRefusals.NotEmpty, new Asked(_street, new DissolveNode(Request(), "")));
     }
 
     [Fact]

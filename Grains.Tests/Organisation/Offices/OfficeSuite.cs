@@ -28,7 +28,7 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         hub.Clock.Advance(TimeSpan.FromDays(365 * 3 + 2));
         var later = await _people.ActorAsync(_people.Member.Member);
-        Assert.Same(Rulebook.OfficerOnly, Rights.AskOfficer(later, _people.Branch.Path));
+        Assert.Same(RightRefusals.OfficerOnly, Rights.AskOfficer(later, _people.Branch.Path));
         Assert.Null(await AppointAsync(_people.Above, (await _people.PersonAsync()).Member, Role.Secretary));
     }
 
@@ -116,8 +116,8 @@ public abstract class OfficeSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         foreach (var role in Rights.CommitteeRoles.Concat([Role.Operations, Role.Finance, Role.Publicist]))
         {
-            Assert.Equal(Rulebook.SuperiorOnly, await AppointAsync(_people.Officer, _people.Member.Member, role));
-            Assert.Equal(Rulebook.OfficeElected, await Desk.Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), _people.Member.Member, role, 3, " ")));
+            Assert.Equal(RightRefusals.SuperiorOnly, await AppointAsync(_people.Officer, _people.Member.Member, role));
+            Assert.Equal(OfficeRefusals.Elected, await Desk.Appoint(_people.Above, _people.Branch.Id, new Appoint(People.Request(), _people.Member.Member, role, 3, " ")));
         }
 
         Assert.Null(await Desk.Appoint(_people.Above, _people.Root.Id, new Appoint(People.Request(), _people.Member.Member, Role.Finance, 3)));

@@ -149,31 +149,31 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
         await _tree.Scene.WriteAsync(RosterPlan.Empty with { Offices = [new RosterOffice(member, Role.Publicity, committee)] });
         var actor = (await _tree.Store.Actor(member, default))!;
         static string Id() => TreeScene.Request();
-        await _tree.RefuseAsync(Rulebook.TreeOfficer, new Asked(branch, new RenameNode(Id(), "改"), actor));
+        await _tree.RefuseAsync(TreeRefusals.Officer, new Asked(branch, new RenameNode(Id(), "改"), actor));
         await _tree.RefuseAsync(Rulebook.NotFound, new Asked("b-none", new RenameNode(Id(), "改")));
-        await _tree.RefuseAsync(Rulebook.TreeName, new Asked(branch, new RenameNode(Id(), "甲/乙")));
-        await _tree.RefuseAsync(Rulebook.TreeSame, new Asked(branch, new RenameNode(Id(), "规则党支部")));
-        await _tree.RefuseAsync(Rulebook.TreeNameTaken, new Asked(branch, new RenameNode(Id(), "另一党支部")));
-        await _tree.RefuseAsync(Rulebook.TreeKind, new Asked("", new FoundNode(Id(), NodeKind.Committee, "不行", branch)));
-        await _tree.RefuseAsync(Rulebook.TreeKind, new Asked(other, new MoveNode(Id(), branch)));
+        await _tree.RefuseAsync(TreeRefusals.Name, new Asked(branch, new RenameNode(Id(), "甲/乙")));
+        await _tree.RefuseAsync(TreeRefusals.Same, new Asked(branch, new RenameNode(Id(), "规则党支部")));
+        await _tree.RefuseAsync(TreeRefusals.NameTaken, new Asked(branch, new RenameNode(Id(), "另一党支部")));
+        await _tree.RefuseAsync(TreeRefusals.Kind, new Asked("", new FoundNode(Id(), NodeKind.Committee, "不行", branch)));
+        await _tree.RefuseAsync(TreeRefusals.Kind, new Asked(other, new MoveNode(Id(), branch)));
         await _tree.RefuseAsync(Rulebook.Invalid, new Asked("", new FoundNode(Id(), NodeKind.Virtual, "不行", committee)));
-        await _tree.RefuseAsync(Rulebook.TreeRoot, new Asked(_tree.Root.Id, new MergeNode(Id(), committee)));
-        await _tree.RefuseAsync(Rulebook.TreeNotEmpty, new Asked(branch, new DissolveNode(Id(), "")));
-        await _tree.RefuseAsync(Rulebook.TreeNotEmpty, new Asked(committee, new DissolveNode(Id(), "")));
-        await _tree.RefuseAsync(Rulebook.TreeSector, new Asked(branch, new SetSector(Id(), other)));
+        await _tree.RefuseAsync(TreeRefusals.Root, new Asked(_tree.Root.Id, new MergeNode(Id(), committee)));
+        await _tree.RefuseAsync(TreeRefusals.NotEmpty, new Asked(branch, new DissolveNode(Id(), "")));
+        await _tree.RefuseAsync(TreeRefusals.NotEmpty, new Asked(committee, new DissolveNode(Id(), "")));
+        await _tree.RefuseAsync(TreeRefusals.Sector, new Asked(branch, new SetSector(Id(), other)));
 
         var below = await Found(committee, "下级党委");
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(committee, new MoveNode(Id(), below)));
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(committee, new MergeNode(Id(), below)));
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(committee, new SetSector(Id(), below)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(committee, new MoveNode(Id(), below)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(committee, new MergeNode(Id(), below)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(committee, new SetSector(Id(), below)));
         var alliance = await _tree.FoundAsync(committee, "联盟", NodeKind.Alliance);
-        await _tree.RefuseAsync(Rulebook.TreeTarget, new Asked(branch, new MergeNode(Id(), alliance)));
+        await _tree.RefuseAsync(TreeRefusals.Target, new Asked(branch, new MergeNode(Id(), alliance)));
         for (var depth = 4; depth <= TreeRules.DepthMost; depth++)
         {
             below = await Found(below, $"第{depth}级党委");
         }
 
-        await _tree.RefuseAsync(Rulebook.TreeDepth, new Asked("", new FoundNode(Id(), NodeKind.Branch, "太深", below)));
+        await _tree.RefuseAsync(TreeRefusals.Depth, new Asked("", new FoundNode(Id(), NodeKind.Branch, "太深", below)));
     }
 
     [Fact]
@@ -189,9 +189,9 @@ public abstract class TreeSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         // The sector's line of the first leads to the second; the other way round would close it.
         Assert.Null((await _tree.DoAsync(new Asked(area, new SetSector(TreeScene.Request(), sector)))).Refusal);
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(sector, new SetSector(TreeScene.Request(), area)));
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(sector, new MoveNode(TreeScene.Request(), area)));
-        await _tree.RefuseAsync(Rulebook.TreeCycle, new Asked(sector, new MergeNode(TreeScene.Request(), area)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new SetSector(TreeScene.Request(), area)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MoveNode(TreeScene.Request(), area)));
+        await _tree.RefuseAsync(TreeRefusals.Cycle, new Asked(sector, new MergeNode(TreeScene.Request(), area)));
     }
 
     [Fact]

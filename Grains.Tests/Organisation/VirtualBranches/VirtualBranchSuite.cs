@@ -27,9 +27,9 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var actor = await _world.ActorAsync(founder);
         Assert.Equal(new Office(Role.Secretary, id, $"/{id}/"), Assert.Single(actor.Offices));
         Assert.Null(Rights.AskOfficer(actor, $"/{id}/"));
-        Assert.Equal(Rulebook.OperatorOnly, Rights.AskOperator(actor));
-        Assert.Equal(Rulebook.OfficerOnly, Rights.AskOfficer(actor, _world.Root.Path));
-        Assert.Equal(Rulebook.OfficerOnly, Rights.AskOfficer(actor, actor.Path));
+        Assert.Equal(RightRefusals.OperatorOnly, Rights.AskOperator(actor));
+        Assert.Equal(RightRefusals.OfficerOnly, Rights.AskOfficer(actor, _world.Root.Path));
+        Assert.Equal(RightRefusals.OfficerOnly, Rights.AskOfficer(actor, actor.Path));
         Assert.Equal(Rulebook.NotFound, Rights.AskDesk(actor, id));
         Assert.Equal(1, (await _world.RowAsync(id)).Members);
         Assert.Equal(2, await _world.Scene.ScalarAsync<long>(
@@ -42,15 +42,15 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Founding_needs_the_texts_in_force_and_a_full_member()
     {
         var (founder, founding) = (await _world.ActorAsync(await _world.MemberAsync()), VirtualWorld.Founding());
-        Assert.Equal(Rulebook.VirtualTexts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Pledge = 0 })).Refusal);
-        Assert.Equal(Rulebook.VirtualTexts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Rules = 2 })).Refusal);
-        Assert.Equal(Rulebook.VirtualName, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Name = " " })).Refusal);
-        Assert.Equal(Rulebook.VirtualCounty, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { County = "b-nowhere" })).Refusal);
-        Assert.Equal(Rulebook.VirtualId, (await _world.Grain("v-short").Submit(founder, founding)).Refusal);
+        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Pledge = 0 })).Refusal);
+        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Rules = 2 })).Refusal);
+        Assert.Equal(VirtualRefusals.Name, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { Name = " " })).Refusal);
+        Assert.Equal(VirtualRefusals.County, (await _world.Grain(VirtualWorld.NewId()).Submit(founder, founding with { County = "b-nowhere" })).Refusal);
+        Assert.Equal(VirtualRefusals.Id, (await _world.Grain("v-short").Submit(founder, founding)).Refusal);
         var probationary = await _world.ActorAsync(await _world.MemberAsync(Category.Probationary));
-        Assert.Equal(Rulebook.VirtualLeader, (await _world.Grain(VirtualWorld.NewId()).Submit(probationary, founding)).Refusal);
+        Assert.Equal(VirtualRefusals.Leader, (await _world.Grain(VirtualWorld.NewId()).Submit(probationary, founding)).Refusal);
         var guest = await _world.ActorAsync(await _world.MemberAsync(Category.Applicant));
-        Assert.Equal(Rulebook.RightNotMember, (await _world.Grain(VirtualWorld.NewId()).Submit(guest, founding)).Refusal);
+        Assert.Equal(RightRefusals.NotMember, (await _world.Grain(VirtualWorld.NewId()).Submit(guest, founding)).Refusal);
     }
 
     [Fact]
@@ -60,9 +60,9 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await _world.FoundAsync(founder);
         Assert.Equal("requested", (await _world.JoinAsync(id, joiner)).Result);
         Assert.Equal(1, (await _world.RowAsync(id)).Members);
-        Assert.Equal(Rulebook.VirtualLeaderOnly, (await _world.AgreeAsync(id, joiner, joiner)).Refusal);
+        Assert.Equal(VirtualRefusals.LeaderOnly, (await _world.AgreeAsync(id, joiner, joiner)).Refusal);
         Assert.Equal("agreed", (await _world.AgreeAsync(id, founder, joiner)).Result);
-        Assert.Equal(Rulebook.VirtualRequest, (await _world.AgreeAsync(id, founder, joiner)).Refusal);
+        Assert.Equal(VirtualRefusals.Request, (await _world.AgreeAsync(id, founder, joiner)).Refusal);
         var actor = await _world.ActorAsync(joiner);
         Assert.True(Rights.Belongs(actor, $"/{id}/"));
         Assert.NotEqual(id, actor.Node);
@@ -81,7 +81,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal("refused", (await _world.AgreeAsync(id, founder, joiner, agree: false)).Result);
         Assert.Equal("requested", (await _world.JoinAsync(id, joiner)).Result);
         Assert.Equal("taken-back", (await _world.Grain(id).Submit(await _world.ActorAsync(joiner), new TakeBackRequest(VirtualWorld.Request()))).Result);
-        Assert.Equal(Rulebook.VirtualRequest, (await _world.AgreeAsync(id, founder, joiner)).Refusal);
+        Assert.Equal(VirtualRefusals.Request, (await _world.AgreeAsync(id, founder, joiner)).Refusal);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
 
         var answers = await Task.WhenAll(ids.Select(id => _world.JoinAsync(id, joiner)));
         Assert.Equal(10, answers.Count(static answer => answer.Result == "joined"));
-        Assert.Equal(2, answers.Count(static answer => answer.Refusal == Rulebook.VirtualTooMany));
+        Assert.Equal(2, answers.Count(static answer => answer.Refusal == VirtualRefusals.TooMany));
         Assert.Equal(10, (await _world.ActorAsync(joiner)).Memberships.Length);
         // Life groups are counted apart.
         Assert.Equal("joined", (await _world.JoinAsync(await _world.FoundAsync(await _world.MemberAsync(), open: true, prefix: "l-"), joiner)).Result);
@@ -168,11 +168,11 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (founder, officer, member) = (await _world.MemberAsync(), await _world.OfficerAsync(), await _world.MemberAsync());
         var id = await _world.FoundAsync(founder, open: true, county: _world.Root.Id);
-        Assert.Equal(Rulebook.VirtualLeaderOnly, (await SuperviseAsync(id, founder, VirtualState.Dissolved, "x")).Refusal);
-        Assert.Equal(Rulebook.VirtualReason, (await SuperviseAsync(id, officer, VirtualState.Suspended, " ")).Refusal);
+        Assert.Equal(VirtualRefusals.LeaderOnly, (await SuperviseAsync(id, founder, VirtualState.Dissolved, "x")).Refusal);
+        Assert.Equal(VirtualRefusals.Reason, (await SuperviseAsync(id, officer, VirtualState.Suspended, " ")).Refusal);
         Assert.Equal("suspended", (await SuperviseAsync(id, officer, VirtualState.Suspended, "核查")).Result);
-        Assert.Equal(Rulebook.VirtualSuspended, (await _world.JoinAsync(id, member)).Refusal);
-        Assert.Equal(Rulebook.VirtualSuspended, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+        Assert.Equal(RightRefusals.VirtualSuspended, (await _world.JoinAsync(id, member)).Refusal);
+        Assert.Equal(RightRefusals.VirtualSuspended, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
         Assert.Equal("resumed", (await SuperviseAsync(id, officer, VirtualState.Active, "核查完毕")).Result);
         Assert.Equal("joined", (await _world.JoinAsync(id, member)).Result);
         Assert.Equal("dissolved", (await SuperviseAsync(id, officer, VirtualState.Dissolved, "违反规则")).Result);
@@ -188,7 +188,7 @@ public abstract class VirtualBranchSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (founder, officer) = (await _world.MemberAsync(), await _world.OfficerAsync());
         var id = await _world.FoundAsync(founder);
         Assert.Equal("moved", (await _world.Grain(id).Submit(await _world.ActorAsync(founder), new MoveCounty("r-1", _world.Root.Id, ""))).Result);
-        Assert.Equal(Rulebook.VirtualReason, (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-1", null, ""))).Refusal);
+        Assert.Equal(VirtualRefusals.Reason, (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-1", null, ""))).Refusal);
         Assert.Equal("moved", (await _world.Grain(id).Submit(await _world.ActorAsync(officer), new MoveCounty("r-2", null, "不在本县"))).Result);
         Assert.Null((await _world.RowAsync(id)).County);
         Assert.Equal(2, await _world.Scene.ScalarAsync<long>("select count(*) from county_move where node = @Id", new { Id = id }));

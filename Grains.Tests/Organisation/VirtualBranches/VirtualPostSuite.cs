@@ -24,10 +24,10 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (founder, heir) = (await _world.MemberAsync(), await _world.MemberAsync());
         var id = await WithMembersAsync(founder, heir);
-        Assert.Equal(Rulebook.VirtualHeir, (await OfferAsync(id, founder, await _world.MemberAsync())).Refusal);
-        Assert.Equal(Rulebook.VirtualOffer, (await AcceptAsync(id, heir)).Refusal);
+        Assert.Equal(VirtualRefusals.Heir, (await OfferAsync(id, founder, await _world.MemberAsync())).Refusal);
+        Assert.Equal(VirtualRefusals.Offer, (await AcceptAsync(id, heir)).Refusal);
         Assert.Equal("offered", (await OfferAsync(id, founder, heir)).Result);
-        Assert.Equal(Rulebook.VirtualTexts, (await _world.Grain(id).Submit(await _world.ActorAsync(heir), new AcceptPost(VirtualWorld.Request(), 0))).Refusal);
+        Assert.Equal(VirtualRefusals.Texts, (await _world.Grain(id).Submit(await _world.ActorAsync(heir), new AcceptPost(VirtualWorld.Request(), 0))).Refusal);
         Assert.Equal("accepted", (await AcceptAsync(id, heir)).Result);
         Assert.Equal(heir, (await _world.RowAsync(id)).Secretary);
         Assert.Empty((await _world.ActorAsync(founder)).Offices);
@@ -40,7 +40,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         string[] people = [await _world.MemberAsync(), await _world.MemberAsync(), await _world.MemberAsync()];
         var (id, _) = await ElectingAsync(people);
         hub.Clock.Advance(TimeSpan.FromDays(7));
-        Assert.Equal(Rulebook.VirtualElection, (await VoteAsync(id, people[1], people[2])).Refusal);
+        Assert.Equal(VirtualRefusals.Election, (await VoteAsync(id, people[1], people[2])).Refusal);
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         hub.Clock.Advance(TimeSpan.FromDays(31));
         await _world.Grain(id).Tick();
         await StandAsync(id, member);
-        Assert.Equal(Rulebook.RightNotMember, (await VoteAsync(id, activist, member)).Refusal);
+        Assert.Equal(RightRefusals.NotMember, (await VoteAsync(id, activist, member)).Refusal);
         await VoteAsync(id, member, member);
         Assert.Equal(member, (await _world.RowAsync(id)).Secretary);
     }
@@ -77,15 +77,15 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Contains(id, await hub.Services.GetRequiredService<VirtualQueries>().Due(hub.Clock.GetUtcNow(), 1_000));
         await _world.Grain(id).Tick();
         Assert.Equal("silent", (await _world.RowAsync(id)).Election?.Cause);
-        Assert.Equal(Rulebook.VirtualCandidate, (await VoteAsync(id, people[0], people[1])).Refusal);
+        Assert.Equal(VirtualRefusals.Candidate, (await VoteAsync(id, people[0], people[1])).Refusal);
         Assert.Equal("stands", (await StandAsync(id, people[1])).Result);
         Assert.Equal("stands", (await StandAsync(id, people[2])).Result);
-        Assert.Equal(Rulebook.VirtualElecting, (await OfferAsync(id, people[0], people[3])).Refusal);
+        Assert.Equal(VirtualRefusals.Electing, (await OfferAsync(id, people[0], people[3])).Refusal);
         Assert.Equal("voted", (await VoteAsync(id, people[1], people[1])).Result);
         Assert.Equal("voted", (await VoteAsync(id, people[2], people[2])).Result);
         Assert.Equal("voted", (await VoteAsync(id, people[3], people[2])).Result);
-        Assert.Equal(Rulebook.VirtualVoted, (await VoteAsync(id, people[3], people[1])).Refusal);
-        Assert.Equal(Rulebook.VirtualNotMember, (await VoteAsync(id, await _world.MemberAsync(), people[2])).Refusal);
+        Assert.Equal(VirtualRefusals.Voted, (await VoteAsync(id, people[3], people[1])).Refusal);
+        Assert.Equal(VirtualRefusals.NotMember, (await VoteAsync(id, await _world.MemberAsync(), people[2])).Refusal);
         hub.Clock.Advance(TimeSpan.FromDays(7.1));
         await _world.Grain(id).Tick();
         var row = await _world.RowAsync(id);
@@ -137,7 +137,7 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
             Assert.Equal(voter == people[1] ? 1 : null, (await _world.RowAsync(id)).Election?.Ballots);
         }
 
-        Assert.Equal(Rulebook.VirtualElection, (await VoteAsync(id, people[2], people[2])).Refusal);
+        Assert.Equal(VirtualRefusals.Election, (await VoteAsync(id, people[2], people[2])).Refusal);
     }
 
     [Fact]
@@ -265,9 +265,9 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         await PublishAsync(2);
         try
         {
-            Assert.Equal(Rulebook.VirtualSign, (await EnterAsync(before, member)).Refusal);
-            Assert.Equal(Rulebook.VirtualSign, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
-            Assert.Equal(Rulebook.VirtualTexts, (await SignAsync(id, member, rules: 1)).Refusal);
+            Assert.Equal(RightRefusals.VirtualSign, (await EnterAsync(before, member)).Refusal);
+            Assert.Equal(RightRefusals.VirtualSign, Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
+            Assert.Equal(VirtualRefusals.Texts, (await SignAsync(id, member, rules: 1)).Refusal);
             Assert.Equal("signed", (await SignAsync(id, member, rules: 2)).Result);
             Assert.Null((await EnterAsync(before, member)).Refusal);
             Assert.Equal("signed", (await SignAsync(id, founder, rules: 2)).Result);
@@ -286,12 +286,12 @@ public abstract class VirtualPostSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await WithMembersAsync(founder, member, other);
         var gathering = await SummonAsync(id, member);
         Assert.Null((await EnterAsync(gathering, other)).Refusal);
-        Assert.Equal(Rulebook.OfficerOnly, (await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(other), 10))).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(other), 10))).Refusal);
         Assert.Null((await SubmitAsync(gathering, new SetSlowMode(await _world.ActorAsync(member), 10))).Refusal);
         Assert.Equal(Rulebook.NotFound, (await EnterAsync(gathering, await _world.MemberAsync())).Refusal);
         var change = new ChangeVirtual(VirtualWorld.Request(), "新名", "新主题", "", OpenJoining: true, MemberSummons: false);
         Assert.Equal("changed", (await _world.Grain(id).Submit(await _world.ActorAsync(founder), change)).Result);
-        Assert.Equal(Rulebook.VirtualSummon, Rights.AskSummon(await _world.ActorAsync(member), $"/{id}/"));
+        Assert.Equal(RightRefusals.VirtualSummon, Rights.AskSummon(await _world.ActorAsync(member), $"/{id}/"));
         Assert.Null(Rights.AskSummon(await _world.ActorAsync(founder), $"/{id}/"));
         Assert.Equal("新名", (await _world.RowAsync(id)).Name);
     }

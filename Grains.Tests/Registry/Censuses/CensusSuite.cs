@@ -43,13 +43,13 @@ public abstract class CensusSuite(GrainsOverStorage hub)
         await ReconcilesAsync(officer, census, 6, answered: 2);
         Assert.Equal(Rulebook.NotFound, await Censuses.Answer(member, census, members[2].Id, pocket));
         Assert.Equal(Rulebook.Invalid, await Censuses.Answer(member, census, member.Member, pocket with { Evidence = CensusEvidence.Verified }));
-        Assert.Equal(Rulebook.CensusOpen, (await Censuses.Apply(officer, census, new ApplyCensus("r-1", [members[0].Id]))).Refusal);
-        Assert.Equal(Rulebook.OfficerOnly, await Censuses.Close(member, census));
+        Assert.Equal(CensusRefusals.Open, (await Censuses.Apply(officer, census, new ApplyCensus("r-1", [members[0].Id]))).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, await Censuses.Close(member, census));
 
         Assert.Null(await Censuses.Close(officer, census));
         await ReconcilesAsync(officer, census, 6, answered: 2);
         Assert.Null(await Censuses.Close(officer, census));
-        Assert.Equal(Rulebook.CensusClosed, await Censuses.Answer(member, census, member.Member, pocket));
+        Assert.Equal(CensusRefusals.Closed, await Censuses.Answer(member, census, member.Member, pocket));
 
         var apply = new ApplyCensus(Scene.Id("r-"), [members[0].Id, members[1].Id, members[2].Id]);
         Assert.Equal(2, await ApplyAsync(officer, census, apply));

@@ -37,7 +37,7 @@ public sealed class DevelopmentRulesTests
     public void An_activist_is_not_named_candidate_a_day_before_the_year_is_over()
     {
         var activist = At(Category.Activist, Day, Day.AddYears(1));
-        Assert.Same(Rulebook.DevelopmentTraining, Refusal(activist, DevelopmentStep.Candidate, Day.AddYears(1).AddDays(-1)));
+        Assert.Same(DevelopmentRefusals.Training, Refusal(activist, DevelopmentStep.Candidate, Day.AddYears(1).AddDays(-1)));
         Assert.Null(Refusal(activist, DevelopmentStep.Candidate, Day.AddYears(1)));
     }
 
@@ -45,44 +45,44 @@ public sealed class DevelopmentRulesTests
     public void Probation_lasts_a_year_and_is_extended_once_by_six_to_twelve_months()
     {
         var probationary = At(Category.Probationary, Day, Day.AddYears(1));
-        Assert.Same(Rulebook.DevelopmentProbation, Refusal(probationary, DevelopmentStep.Converted, Day.AddYears(1).AddDays(-1)));
-        Assert.Same(Rulebook.DevelopmentExtension, Refusal(probationary, DevelopmentStep.Extended, Day.AddYears(1), months: 5));
-        Assert.Same(Rulebook.DevelopmentExtension, Refusal(probationary, DevelopmentStep.Extended, Day.AddYears(1), months: 13));
+        Assert.Same(DevelopmentRefusals.Probation, Refusal(probationary, DevelopmentStep.Converted, Day.AddYears(1).AddDays(-1)));
+        Assert.Same(DevelopmentRefusals.Extension, Refusal(probationary, DevelopmentStep.Extended, Day.AddYears(1), months: 5));
+        Assert.Same(DevelopmentRefusals.Extension, Refusal(probationary, DevelopmentStep.Extended, Day.AddYears(1), months: 13));
         var extended = Take(probationary, DevelopmentStep.Extended, Day.AddYears(1), months: 6);
         Assert.Equal((true, Day.AddMonths(18)), (extended.Extended, extended.Due));
-        Assert.Same(Rulebook.DevelopmentProbation, Refusal(extended, DevelopmentStep.Converted, Day.AddMonths(18).AddDays(-1)));
-        Assert.Same(Rulebook.DevelopmentExtension, Refusal(extended, DevelopmentStep.Extended, Day.AddMonths(18), months: 6));
+        Assert.Same(DevelopmentRefusals.Probation, Refusal(extended, DevelopmentStep.Converted, Day.AddMonths(18).AddDays(-1)));
+        Assert.Same(DevelopmentRefusals.Extension, Refusal(extended, DevelopmentStep.Extended, Day.AddMonths(18), months: 6));
         Assert.Null(Refusal(extended, DevelopmentStep.Converted, Day.AddMonths(18)));
     }
 
     [Fact]
     public void No_step_is_left_out()
     {
-        Assert.Same(Rulebook.DevelopmentOrder, Refusal(At(Category.Applicant, Day, null), DevelopmentStep.Candidate, Day));
-        Assert.Same(Rulebook.DevelopmentOrder, Refusal(At(Category.Activist, Day, Day.AddYears(1)), DevelopmentStep.Admitted, Day.AddYears(2)));
-        Assert.Same(Rulebook.DevelopmentOrder, Refusal(At(Category.Candidate, Day, null), DevelopmentStep.Converted, Day));
-        Assert.Same(Rulebook.DevelopmentOrder, Refusal(At(Category.Full, Day, null), DevelopmentStep.Applied, Day));
-        Assert.Same(Rulebook.DevelopmentOrder, Refusal(At(Category.Full, Day, null), DevelopmentStep.Ended, Day));
+        Assert.Same(DevelopmentRefusals.Order, Refusal(At(Category.Applicant, Day, null), DevelopmentStep.Candidate, Day));
+        Assert.Same(DevelopmentRefusals.Order, Refusal(At(Category.Activist, Day, Day.AddYears(1)), DevelopmentStep.Admitted, Day.AddYears(2)));
+        Assert.Same(DevelopmentRefusals.Order, Refusal(At(Category.Candidate, Day, null), DevelopmentStep.Converted, Day));
+        Assert.Same(DevelopmentRefusals.Order, Refusal(At(Category.Full, Day, null), DevelopmentStep.Applied, Day));
+        Assert.Same(DevelopmentRefusals.Order, Refusal(At(Category.Full, Day, null), DevelopmentStep.Ended, Day));
     }
 
     [Fact]
     public void Who_came_with_a_roster_gets_the_date_recorded_first_and_once()
     {
         var undated = DevelopmentRules.Present(null, "m-1", Category.Activist);
-        Assert.Same(Rulebook.DevelopmentUndated, Refusal(undated, DevelopmentStep.Candidate, Day.AddYears(2)));
+        Assert.Same(DevelopmentRefusals.Undated, Refusal(undated, DevelopmentStep.Candidate, Day.AddYears(2)));
         var dated = Take(undated, DevelopmentStep.Recorded, Day);
         Assert.Equal((Day, Day.AddYears(1)), (dated.Since, dated.Due));
-        Assert.Same(Rulebook.DevelopmentDated, Refusal(dated, DevelopmentStep.Recorded, Day));
+        Assert.Same(DevelopmentRefusals.Dated, Refusal(dated, DevelopmentStep.Recorded, Day));
     }
 
     [Fact]
     public void A_step_has_a_day_that_is_not_to_come_and_evidence_and_going_back_has_a_reason()
     {
         var activist = At(Category.Activist, Day, Day.AddYears(1));
-        Assert.Same(Rulebook.DevelopmentDay, Refusal(activist, DevelopmentStep.Candidate, Today.AddDays(1)));
-        Assert.Same(Rulebook.DevelopmentDay, Refusal(activist, DevelopmentStep.Ended, Day.AddDays(-1)));
-        Assert.Same(Rulebook.DevelopmentEvidence, DevelopmentRules.Decide(activist, Step(DevelopmentStep.Candidate, Day.AddYears(1)) with { Evidence = "" }, Today).Refusal);
-        Assert.Same(Rulebook.DevelopmentReason, DevelopmentRules.Decide(activist, Step(DevelopmentStep.SteppedBack, Day) with { Reason = "" }, Today).Refusal);
+        Assert.Same(DevelopmentRefusals.Day, Refusal(activist, DevelopmentStep.Candidate, Today.AddDays(1)));
+        Assert.Same(DevelopmentRefusals.Day, Refusal(activist, DevelopmentStep.Ended, Day.AddDays(-1)));
+        Assert.Same(DevelopmentRefusals.Evidence, DevelopmentRules.Decide(activist, Step(DevelopmentStep.Candidate, Day.AddYears(1)) with { Evidence = "" }, Today).Refusal);
+        Assert.Same(DevelopmentRefusals.Reason, DevelopmentRules.Decide(activist, Step(DevelopmentStep.SteppedBack, Day) with { Reason = "" }, Today).Refusal);
         var back = Take(activist, DevelopmentStep.SteppedBack, Day.AddMonths(1));
         Assert.Equal((Category.Applicant, null), (back.Stage, back.Due));
         Assert.Equal(Category.Guest, Take(activist, DevelopmentStep.Ended, Day.AddMonths(1)).Stage);

@@ -98,7 +98,7 @@ public abstract class DevelopmentSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var person = await _people.PersonAsync(Category.Probationary);
         Assert.Equal(
-            Rulebook.DevelopmentProbation, await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 6, 30), _people.Above));
+            DevelopmentRefusals.Probation, await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 6, 30), _people.Above));
         Assert.Null(await TakeAsync(person.Member, DevelopmentStep.Converted, new(2002, 7, 5), _people.Above));
         Assert.Equal(new DateOnly(2002, 7, 1), (await Development.File(person.Member, Category.Full)).FullSince);
     }

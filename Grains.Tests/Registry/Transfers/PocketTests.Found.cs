@@ -20,7 +20,7 @@ public abstract partial class PocketTests
         var town = await Town.BuildAsync(hub);
         var officer = await town.ActorAsync(town.FromOfficer);
         var (willing, settled) = (await town.ActorAsync(await town.MemberAsync(relation: Relation.Pocket)), await town.ActorAsync(await town.MemberAsync(relation: Relation.Unknown)));
-        Assert.Equal(Rulebook.TransferPocket, await Invitations.Invite(officer, await town.MemberAsync(), new(town.Request())));
+        Assert.Equal(TransferRefusals.Pocket, await Invitations.Invite(officer, await town.MemberAsync(), new(town.Request())));
         Assert.Equal(Rulebook.NotFound, await Invitations.Invite(await town.ActorAsync(town.ToOfficer), willing.Member, new(town.Request())));
         Town.Ok(await Invitations.Invite(officer, willing.Member, new(town.Request())));
         Town.Ok(await Invitations.Invite(officer, settled.Member, new(town.Request())));
@@ -51,9 +51,9 @@ public abstract partial class PocketTests
 
         var race = await Task.WhenAll(Invitations.Invite(own, member, new(town.Request())), Pockets.Seek(above, member, new(town.Request(), OutreachWay.Visit)));
 
-        Assert.Equal([Rulebook.PocketSoon], race.OfType<Refusal>());
+        Assert.Equal([TransferRefusals.PocketSoon], race.OfType<Refusal>());
         hub.Clock.Advance(TimeSpan.FromDays(30) - TimeSpan.FromMinutes(5));
-        Assert.Equal(Rulebook.PocketSoon, await Invitations.Invite(above, member, new(town.Request())));
+        Assert.Equal(TransferRefusals.PocketSoon, await Invitations.Invite(above, member, new(town.Request())));
         hub.Clock.Advance(TimeSpan.FromMinutes(5));
         Town.Ok(await Invitations.Invite(above, member, new(town.Request())));
     }

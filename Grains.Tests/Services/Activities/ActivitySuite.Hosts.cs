@@ -13,7 +13,7 @@ public abstract partial class ActivitySuite
     {
         var (id, units) = (await SeekAsync(HostingWay.Claim), await FiftyUnitsAsync());
         var answers = await AtOnceAsync(units, it => HostAsync(it, id));
-        Assert.Equal(49, answers.Count(static it => it == Rulebook.ActivityClaimed));
+        Assert.Equal(49, answers.Count(static it => it == ActivityRefusals.Claimed));
         Assert.Equal([$"支部{Array.IndexOf(answers, null)}"], (await ViewAsync(id, _member)).Brief.Hosts);
     }
 
@@ -22,8 +22,8 @@ public abstract partial class ActivitySuite
     {
         var first = await SeekAsync(HostingWay.Rota);
         Assert.Equal(["asked"], await WaitingAsync<ActivityQueries>(_a));
-        Assert.Equal(Rulebook.ActivityNotAsked, await HostAsync(_b, first));
-        Assert.Equal(Rulebook.ActivityReason, await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, " ")));
+        Assert.Equal(ActivityRefusals.NotAsked, await HostAsync(_b, first));
+        Assert.Equal(ActivityRefusals.Reason, await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, " ")));
         Assert.Null(await Get<HostSearch>().Decline(_a, first, new DeclineHosting(NewId, _a.Node, "正在搬家")) ?? await HostAsync(_b, first));
 
         foreach (var unit in new[] { _a, _c, _b })
@@ -60,24 +60,24 @@ public abstract partial class ActivitySuite
         Assert.Equal("A", Assert.Single((await ViewAsync(id, _a)).Contest!.Bids).Name);
         Assert.Equal(0, await Get<HubDatabase>().First<long>($"select count(*) from audit where actor = {_a.Member}"));
         await PassDeadlineAsync();
-        Assert.Equal(Rulebook.BidClosed, await BidAsync(_c, id));
+        Assert.Equal(ActivityRefusals.BidClosed, await BidAsync(_c, id));
 
         var jurors = await PeopleAsync(Enumerable.Repeat(_committee.Id, 3), Role.CommitteeMember);
         Assert.DoesNotContain(_a.Member, (await Get<Jury>().Choices(_organiser, id, null))!.Select(static it => it.Id));
-        Assert.Equal((Rulebook.BidJurors, Rulebook.BidJurors), (await NameAsync(id, jurors[..2]), await NameAsync(id, [.. jurors, _a])));
+        Assert.Equal((ActivityRefusals.BidJurors, ActivityRefusals.BidJurors), (await NameAsync(id, jurors[..2]), await NameAsync(id, [.. jurors, _a])));
         Assert.Null(await NameAsync(id, jurors));
         Assert.Equal(["mark"], await WaitingAsync<ActivityQueries>(jurors[0]));
-        Assert.Equal((Rulebook.BidMarkRange, Rulebook.NotFound), (await MarkAsync(jurors[0], id, _a, 11, 0, 0), await MarkAsync(_c, id, _a, 1, 1, 1)));
+        Assert.Equal((ActivityRefusals.BidMarkRange, Rulebook.NotFound), (await MarkAsync(jurors[0], id, _a, 11, 0, 0), await MarkAsync(_c, id, _a, 1, 1, 1)));
         Assert.Null(await MarkAsync(jurors[0], id, _a, 8, 6, 9) ?? await MarkAsync(jurors[1], id, _a, 9, 7, 9));
         Assert.All((await ViewAsync(id)).Contest!.Bids, static bid => Assert.True(bid is { Marks: null, Total: null }));
         Assert.Null(await MarkAsync(jurors[2], id, _a, 7, 8, 9));
         Assert.Equal([79.00, null], await TotalsAsync(id));
-        Assert.Equal((Rulebook.BidMarked, Rulebook.BidMarking), (await MarkAsync(jurors[2], id, _a, 0, 0, 0), await Get<Jury>().Count(_organiser, id, Request)));
+        Assert.Equal((ActivityRefusals.BidMarked, ActivityRefusals.BidMarking), (await MarkAsync(jurors[2], id, _a, 0, 0, 0), await Get<Jury>().Count(_organiser, id, Request)));
         Assert.Null(await MarkAsync(jurors[0], id, _b, 9, 7, 8) ?? await MarkAsync(jurors[1], id, _b, 8, 7, 8) ?? await MarkAsync(jurors[2], id, _b, 8, 7, 6));
         Assert.Null(await Get<Jury>().Count(_organiser, id, Request));
         Assert.Equal([79.00, 77.33], await TotalsAsync(id));
 
-        Assert.Equal(Rulebook.BidReason, await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node)));
+        Assert.Equal(ActivityRefusals.BidReason, await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node)));
         Assert.Null(await Get<Bidding>().Award(_organiser, id, new AwardBid(NewId, _b.Node, "A 的场地装修")));
         Assert.All([await NoticesAsync(_a), await NoticesAsync(_b)], static it => Assert.True(it is [{ News: ActivityNews.AwardedOtherwise, Why: "A 的场地装修" }]));
         Assert.Equal(["B"], (await ViewAsync(id, _member)).Brief.Hosts);
@@ -94,7 +94,7 @@ public abstract partial class ActivitySuite
         Assert.Equal([70.00, null], await TotalsAsync(id));
 
         await PassDeadlineAsync();
-        Assert.Equal(Rulebook.BidClosed, await MarkAsync(jurors[3], id, _b, 0, 0, 0));
+        Assert.Equal(ActivityRefusals.BidClosed, await MarkAsync(jurors[3], id, _b, 0, 0, 0));
         Assert.Null(await Get<Jury>().Count(_organiser, id, Request));
         var bids = (await ViewAsync(id)).Contest!.Bids;
         Assert.True(bids is [{ Total: 60, Lot: 1 }, { Total: 60, Lot: 2 }]);

@@ -38,19 +38,19 @@ public abstract partial class ActivitySuite
 
         Assert.Null(await Get<ActivityService>().Change(_organiser, id, new ChangeActivity(NewId, 0, Plan(Option(places: 3)))));
         Assert.True((await ViewAsync(id)).Options is [{ Taken: 3, Waiting: 46 }]);
-        Assert.Equal(Rulebook.ActivityChanged, await Get<ActivityService>().Change(_organiser, id, new ChangeActivity(NewId, 0, Plan())));
-        Assert.Equal(Rulebook.ActivityTaken, await Get<ActivityService>().Change(_organiser, id, new ChangeActivity(NewId, 1, Plan(Option(places: 2)))));
+        Assert.Equal(ActivityRefusals.Changed, await Get<ActivityService>().Change(_organiser, id, new ChangeActivity(NewId, 0, Plan())));
+        Assert.Equal(ActivityRefusals.Taken, await Get<ActivityService>().Change(_organiser, id, new ChangeActivity(NewId, 1, Plan(Option(places: 2)))));
     }
 
     [Fact]
     public async Task An_activity_has_up_to_3_tasks_or_times_and_a_person_has_one_of_them()
     {
         var four = Plan(Option(), Option(), Option(), Option());
-        Assert.Equal(Rulebook.ActivityOptions, (await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _committee.Id, four))).Refusal);
+        Assert.Equal(ActivityRefusals.Options, (await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _committee.Id, four))).Refusal);
         var id = await SeekAsync(HostingWay.Own, Plan(Option(places: 1), Option(), Option()));
         Assert.Null(await JoinAsync(_member, id) ?? await JoinAsync(_b, id) ?? await JoinAsync(_member, id, option: 2));
         Assert.Equal([1, 0, 1], (await ViewAsync(id)).Options.Select(static it => it.Taken));
-        Assert.Equal(Rulebook.ActivityOptions, await JoinAsync(_c, id, option: 3));
+        Assert.Equal(ActivityRefusals.Options, await JoinAsync(_c, id, option: 3));
 
         Assert.Null(await Get<ActivityService>().Cancel(_organiser, id, new ReasonedRequest(NewId, "台风")));
         Assert.True(await NoticesAsync(_member) is [{ News: ActivityNews.Cancelled, Why: "台风" }]);
@@ -73,7 +73,7 @@ public abstract partial class ActivitySuite
         Assert.Null(await JoinAsync(activist, await SeekAsync(HostingWay.Own)));
 
         var aid = Plan() with { Kind = ActivityKind.Aid, About = "看望 3 单元 502 的老人" };
-        Assert.Equal(Rulebook.ActivityHousehold, (await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _a.Node, aid))).Refusal);
+        Assert.Equal(ActivityRefusals.Household, (await Get<ActivityService>().Propose(_member, new ProposeActivity(NewId, _a.Node, aid))).Refusal);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public abstract partial class ActivitySuite
     [Fact]
     public async Task Joint_hosts_are_shown_once_all_have_agreed_and_share_one_roster_and_one_gathering()
     {
-        Assert.Equal(Rulebook.ActivityJoint, await Get<HostSearch>().Seek(_organiser, await ProposeAsync(), new SeekHost(NewId, HostingWay.Joint, [_a.Node, _a.Node])));
+        Assert.Equal(ActivityRefusals.Joint, await Get<HostSearch>().Seek(_organiser, await ProposeAsync(), new SeekHost(NewId, HostingWay.Joint, [_a.Node, _a.Node])));
         var id = await SeekAsync(HostingWay.Joint, Plan(Option(places: 3, inDays: 1)), _a, _b);
         Assert.Null(await HostAsync(_a, id));
         Assert.Null(await ViewAsync(id, _member));
@@ -105,7 +105,7 @@ public abstract partial class ActivitySuite
         Assert.Null(await JoinAsync(_member, id) ?? await JoinAsync(_a, id));
         Assert.Equal((await Get<ActivityPlaces>().Roster(_a, id))!.People, (await Get<ActivityPlaces>().Roster(_b, id))!.People);
         Assert.Null(await Get<ActivityPlaces>().Roster(_organiser, id));
-        Assert.Equal(Rulebook.ActivityRoom, (await Get<ActivityRooms>().Open(_b, id)).Refusal);
+        Assert.Equal(ActivityRefusals.Room, (await Get<ActivityRooms>().Open(_b, id)).Refusal);
 
         GoTo(Today.AddDays(1));
         var opened = await Task.WhenAll(Get<ActivityRooms>().Open(_b, id), Get<ActivityRooms>().Open(_a, id));

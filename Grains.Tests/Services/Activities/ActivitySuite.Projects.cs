@@ -12,11 +12,11 @@ public abstract partial class ActivitySuite
     {
         var (id, units) = (await OfferAsync(), await FiftyUnitsAsync());
         var answers = await AtOnceAsync(units, it => ClaimAsync(it, id));
-        Assert.Equal(49, answers.Count(static it => it == Rulebook.ProjectClaimed));
+        Assert.Equal(49, answers.Count(static it => it == ProjectRefusals.Claimed));
         Assert.Equal($"支部{Array.IndexOf(answers, null)}", (await ProjectAsync(id)).Brief.UnitName);
 
         answers = await AtOnceAsync(units, it => Get<ProjectService>().Join(it, id, new JoinProject(NewId, true)));
-        Assert.Equal((49, 1), (answers.Count(static it => it == Rulebook.ProjectFull), (await ProjectAsync(id)).Taken));
+        Assert.Equal((49, 1), (answers.Count(static it => it == ProjectRefusals.Full), (await ProjectAsync(id)).Taken));
     }
 
     [Fact]
@@ -24,10 +24,10 @@ public abstract partial class ActivitySuite
     {
         var ids = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => OfferAsync()));
         var answers = await AtOnceAsync(ids, id => ClaimAsync(_a, id));
-        Assert.Equal(3, answers.Count(static it => it == Rulebook.ProjectsOpen));
+        Assert.Equal(3, answers.Count(static it => it == ProjectRefusals.ProjectsOpen));
 
-        var (held, other) = (ids[Array.IndexOf(answers, null)], ids[Array.IndexOf(answers, Rulebook.ProjectsOpen)]);
-        Assert.Equal(Rulebook.ActivityReason, await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "")));
+        var (held, other) = (ids[Array.IndexOf(answers, null)], ids[Array.IndexOf(answers, ProjectRefusals.ProjectsOpen)]);
+        Assert.Equal(ActivityRefusals.Reason, await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "")));
         Assert.Null(await Get<ProjectService>().Return(_a, held, new ReasonedRequest(NewId, "人手不够")) ?? await ClaimAsync(_a, other) ?? await ClaimAsync(_b, held));
         Assert.True(await NoticesAsync(_organiser) is [{ News: ActivityNews.ProjectReturned, Why: "人手不够" }]);
     }
@@ -42,7 +42,7 @@ public abstract partial class ActivitySuite
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(16)));
 
         GoTo(monday.AddDays(23), 1);
-        Assert.Equal(Rulebook.ProjectChanged, await ReportAsync(id));
+        Assert.Equal(ProjectRefusals.Changed, await ReportAsync(id));
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public abstract partial class ActivitySuite
         Assert.Equal(ProjectState.Asked, await StateOnAsync(id, monday.AddDays(15)));
         Assert.Equal(["report"], await WaitingAsync<ProjectQueries>(_a));
 
-        Assert.Equal(Rulebook.ProjectReport, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
+        Assert.Equal(ProjectRefusals.Report, await Get<ProjectService>().Report(_a, id, new ReportProgress(NewId, "没有照片", [])));
         Assert.Equal(1, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
         Assert.Null(await ReportAsync(id));
         Assert.Equal(0, await hub.StandingAsync(_a.Member, ActivityNoticeTarget.Kind));
@@ -81,7 +81,7 @@ public abstract partial class ActivitySuite
     public async Task A_long_running_project_is_asked_on_its_dates_only_and_the_level_above_decides_5_days_later()
     {
         var tooLong = new ProjectPlan("驿站", "共建", "", "", 0, [new(Today.AddYears(5).AddDays(1), "验收")]);
-        Assert.Equal(Rulebook.ProjectSteps, (await Get<ProjectService>().Offer(_organiser, new OfferProject(NewId, _committee.Id, tooLong))).Refusal);
+        Assert.Equal(ProjectRefusals.Steps, (await Get<ProjectService>().Offer(_organiser, new OfferProject(NewId, _committee.Id, tooLong))).Refusal);
         DateOnly[] mondays = [Today.AddDays(70), Today.AddDays(140), Today.AddDays(210)];
         var id = await OfferAsync(mondays);
         Assert.Null(await ClaimAsync(_a, id) ?? await ReportAsync(id, ahead: true));

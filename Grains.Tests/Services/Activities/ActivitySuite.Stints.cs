@@ -36,7 +36,7 @@ public abstract partial class ActivitySuite
     {
         Assert.Equal(Rulebook.NotFound, await Get<Quotas>().Set(_a, new SetQuota(NewId, _a.Node, 0, Today.Year, 0, "自己")));
         Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2));
-        Assert.Equal((Rulebook.QuotaYear, Rulebook.QuotaChanged), (await QuotaAsync(_a, 1, Today.Year, 3), await QuotaAsync(_a, 0, Today.Year + 1, 3)));
+        Assert.Equal((StintRefusals.QuotaYear, StintRefusals.QuotaChanged), (await QuotaAsync(_a, 1, Today.Year, 3), await QuotaAsync(_a, 0, Today.Year + 1, 3)));
         Assert.Null(await QuotaAsync(_a, 1, Today.Year + 1, 3));
         Assert.Equal(2, (await YearAsync(_member)).Owed);
         GoTo(Today.AddYears(1));
@@ -52,7 +52,7 @@ public abstract partial class ActivitySuite
             Assert.Null(await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, facts)));
         }
 
-        Assert.Equal(Rulebook.StintTwice, await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, all[0])));
+        Assert.Equal(StintRefusals.Twice, await Get<Stints>().Report(_member, new ReportStint(NewId, _c.Node, all[0])));
         string[] ids = [.. (await Get<StintQueries>().Hosted(_c)).Stints.Select(static it => it.Id)];
         Assert.Equal((0, 4), ((await YearAsync(_member)).Done, (await WaitingAsync<StintQueries>(_c)).Length));
         Assert.Null(await Get<StintQueries>().Certificate(_member, ids[0]));
@@ -70,7 +70,7 @@ public abstract partial class ActivitySuite
     {
         var (id, facts) = (await SeekAsync(HostingWay.Own), new StintFacts(Today, 120, true, "值守"));
         Assert.Null(await QuotaAsync(_a, 0, Today.Year, 2) ?? await JoinAsync(_a, id) ?? await JoinAsync(_organiser, id));
-        Assert.Equal((Rulebook.StintOwn, Rulebook.StintPeople), (await EnterAsync(_organiser, facts), await EnterAsync(_member, facts)));
+        Assert.Equal((StintRefusals.Own, StintRefusals.People), (await EnterAsync(_organiser, facts), await EnterAsync(_member, facts)));
         Assert.Null(await EnterAsync(_a, facts) ?? await EnterAsync(_a, facts) ?? await EnterAsync(_a, facts with { Day = Today.AddDays(-1) }));
 
         GoTo(new DateOnly(Today.Year, 9, 30), hour: 23);

@@ -15,7 +15,7 @@ public abstract partial class BookingSuite
     {
         await RotaAsync(1);
         var day = (await DaysAsync())[0];
-        AssertWon(1, Rulebook.SlotTaken, await RushAsync(await PeopleAsync(50, _member.Node), it => SlotAsync(it, day, 0)));
+        AssertWon(1, AppointmentRefusals.SlotTaken, await RushAsync(await PeopleAsync(50, _member.Node), it => SlotAsync(it, day, 0)));
     }
 
     [Fact]
@@ -23,7 +23,7 @@ public abstract partial class BookingSuite
     {
         await RotaAsync(1, Afternoon with { Ends = 24 * 60 });
         var (day, people) = ((await DaysAsync())[0], await PeopleAsync(120, _member.Node));
-        AssertWon(40, Rulebook.SlotTaken, await RushAsync(people.Index(), it => SlotAsync(it.Item, day, it.Index % 40)));
+        AssertWon(40, AppointmentRefusals.SlotTaken, await RushAsync(people.Index(), it => SlotAsync(it.Item, day, it.Index % 40)));
         Assert.Equal((40, 0), ((await DaysAsync())[0].Booked, (await Get<AppointmentQueries>().List(_member)).Days[0].Free));
     }
 
@@ -33,13 +33,13 @@ public abstract partial class BookingSuite
         await RotaAsync(2);
         Assert.Null(await Get<DutyDays>().Add(Contact(1), new AddDutyDay(NewId, _agencies[1], _monday.AddDays(1), Afternoon with { Starts = (14 * 60) + 5 })));
         var days = await DaysAsync();
-        AssertWon(1, Rulebook.AppointmentOverlaps, await RushAsync(days[..2], it => SlotAsync(_neighbour, it, 0)));
-        AssertWon(2, Rulebook.AppointmentsOpen, await RushAsync(days[2..8], it => SlotAsync(_member, it, 0)));
+        AssertWon(1, AppointmentRefusals.Overlaps, await RushAsync(days[..2], it => SlotAsync(_neighbour, it, 0)));
+        AssertWon(2, AppointmentRefusals.AppointmentsOpen, await RushAsync(days[2..8], it => SlotAsync(_member, it, 0)));
 
         // Five taps on one slot are one booking.
-        AssertWon(5, Rulebook.SlotTaken, await RushAsync(Enumerable.Range(0, 5), _ => SlotAsync(_secretary, days[0], 3)));
+        AssertWon(5, AppointmentRefusals.SlotTaken, await RushAsync(Enumerable.Range(0, 5), _ => SlotAsync(_secretary, days[0], 3)));
         Assert.Single((await OwnAsync(_secretary)).Own);
-        Assert.Equal(Rulebook.DutyOver, (await Get<AppointmentService>().Book(_keeper, days[0].Id, new BookSlot(NewId, At(1, 14.1).Ms(), null))).Refusal);
+        Assert.Equal(AppointmentRefusals.DutyOver, (await Get<AppointmentService>().Book(_keeper, days[0].Id, new BookSlot(NewId, At(1, 14.1).Ms(), null))).Refusal);
     }
 
     [Fact]
@@ -56,10 +56,10 @@ public abstract partial class BookingSuite
         Assert.Equal(Rulebook.NotFound, await slots.Cancel(_secretary, id, new ActivityRequest(NewId)));
         Assert.Null(await slots.Cancel(_member, id, new ActivityRequest(NewId)));
         Assert.Equal([ActivityNews.SlotFree, ActivityNews.SlotFree], [.. await NewsAsync(_neighbour), .. await NewsAsync(_secretary)]);
-        Assert.Equal((null, Rulebook.SlotTaken), (await SlotAsync(_secretary, day, 0), await SlotAsync(_neighbour, day, 0)));
+        Assert.Equal((null, AppointmentRefusals.SlotTaken), (await SlotAsync(_secretary, day, 0), await SlotAsync(_neighbour, day, 0)));
 
         GoTo(1, 14);
-        Assert.Equal(Rulebook.AppointmentBegun, await slots.Cancel(_secretary, (await OwnAsync(_secretary)).Own[0].Id, new ActivityRequest(NewId)));
+        Assert.Equal(AppointmentRefusals.Begun, await slots.Cancel(_secretary, (await OwnAsync(_secretary)).Own[0].Id, new ActivityRequest(NewId)));
     }
 
     [Theory]
@@ -75,7 +75,7 @@ public abstract partial class BookingSuite
         GoTo(second + 90, 23.9);
         await RotaAsync(0);
         var days = await DaysAsync();
-        Assert.Equal((null, limited ? Rulebook.AppointmentsLimited : null), (await SlotAsync(_member, days[1], 0), await SlotAsync(_member, days[2], 0)));
+        Assert.Equal((null, limited ? AppointmentRefusals.AppointmentsLimited : null), (await SlotAsync(_member, days[1], 0), await SlotAsync(_member, days[2], 0)));
         GoTo(second + 91, 0);
         Assert.Null(await SlotAsync(_member, days[2], 0));
     }
@@ -87,11 +87,11 @@ public abstract partial class BookingSuite
         Assert.Null(await SlotAsync(_member, (await DaysAsync())[0], 0));
         var id = (await OwnAsync(_member)).Own[0].Id;
         GoTo(1, 13.9);
-        Assert.Equal(Rulebook.NoShowDay, await Get<NoShows>().Enter(Contact(0), id, new EnterNoShow(NewId, true)));
+        Assert.Equal(AppointmentRefusals.NoShowDay, await Get<NoShows>().Enter(Contact(0), id, new EnterNoShow(NewId, true)));
         GoTo(1, 15);
         Assert.Equal(Rulebook.NotFound, await Get<NoShows>().Enter(Contact(1), id, new EnterNoShow(NewId, true)));
         GoTo(2, 0);
-        Assert.Equal(Rulebook.NoShowDay, await Get<NoShows>().Enter(Contact(0), id, new EnterNoShow(NewId, true)));
+        Assert.Equal(AppointmentRefusals.NoShowDay, await Get<NoShows>().Enter(Contact(0), id, new EnterNoShow(NewId, true)));
     }
 
     [Fact]
@@ -144,7 +144,7 @@ public abstract partial class BookingSuite
 
         // Trying again is answered as for a booking that was kept.
         GoTo(1, 9);
-        Assert.Equal(Rulebook.NoShowDay, await noShows.Enter(link, own.Id, new EnterNoShow(NewId, true)));
+        Assert.Equal(AppointmentRefusals.NoShowDay, await noShows.Enter(link, own.Id, new EnterNoShow(NewId, true)));
         Assert.Equal(_secretary.Member, await hub.Database.First<string>($"select detail from audit where actor = {link.Id} and action = {AgencyActions.Use}"));
     }
 

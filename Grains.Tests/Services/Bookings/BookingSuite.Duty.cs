@@ -46,7 +46,7 @@ public abstract partial class BookingSuite
         Assert.Null(await SlotAsync(_member, days[0], 0));
         Assert.Null(await duty.Swap(Contact(0), days[0].Id, new SwapDuty(NewId, days[1].Id, true, null)));
         Assert.Equal(Rulebook.NotFound, await duty.Swap(Contact(0), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null)));
-        Assert.Equal(Rulebook.RotaWho, await duty.Swap(DutyCaller.Of(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null)));
+        Assert.Equal(RotaRefusals.Who, await duty.Swap(DutyCaller.Of(_keeper), days[1].Id, new SwapDuty(NewId, days[0].Id, true, null)));
 
         // A consent that was declined is gone, so the other's later yes is only half of it.
         Assert.Null(await duty.Swap(Contact(1), days[1].Id, new SwapDuty(NewId, days[0].Id, false, null)));
@@ -64,7 +64,7 @@ public abstract partial class BookingSuite
     {
         await AgenciesAsync(2);
         Assert.Equal(Rulebook.NotFound, await Get<DutyDays>().Add(Contact(1), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon)));
-        AssertWon(1, Rulebook.RotaTwice, await RushAsync(Enumerable.Range(0, 5), _ => Get<DutyDays>().Add(Contact(0), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))));
+        AssertWon(1, RotaRefusals.Twice, await RushAsync(Enumerable.Range(0, 5), _ => Get<DutyDays>().Add(Contact(0), new AddDutyDay(NewId, _agencies[0], _monday, Afternoon))));
         await RotaAsync(0);
         var days = await DaysAsync();
         Assert.Equal([0, 1, 0], days[..3].Select(it => _agencies.IndexOf(it.Agency)));
@@ -72,7 +72,7 @@ public abstract partial class BookingSuite
         Assert.Null(await SlotAsync(_member, days[0], 0) ?? await Get<DutyDays>().Cancel(Contact(0), days[0].Id, new ReasonedRequest(NewId, "临时开会")));
         Assert.Equal([ActivityNews.DutyCancelled], await NewsAsync(_member));
         Assert.True(await RingsAtOnceAsync(_member));
-        Assert.Equal(Rulebook.DutyOver, await SlotAsync(_neighbour, days[0], 1));
+        Assert.Equal(AppointmentRefusals.DutyOver, await SlotAsync(_neighbour, days[0], 1));
     }
 
     [Theory]

@@ -16,7 +16,7 @@ public abstract partial class BookingSuite
         var venue = await VenueAsync();
         var first = await BookAsync(_member, venue, 1, 14, 16);
         Assert.Null(first.Refusal ?? (await BookAsync(_neighbour, venue, 1, 16, 18)).Refusal);
-        Assert.Equal(Rulebook.VenueTaken.Rule, (await BookAsync(_keeper, venue, 1, 15.75, 16)).Refusal?.Rule);
+        Assert.Equal(VenueRefusals.Taken.Rule, (await BookAsync(_keeper, venue, 1, 15.75, 16)).Refusal?.Rule);
         Assert.Equal(first, await BookAsync(_member, venue, 1, 14, 16));
 
         var seen = (await Get<VenueQueries>().View(_neighbour, venue))!;
@@ -29,12 +29,12 @@ public abstract partial class BookingSuite
     public async Task Of_50_bookings_of_a_venue_at_once_one_wins_and_of_50_approvals_too()
     {
         var (venue, people) = (await VenueAsync(approves: true), await BranchesAsync(50));
-        AssertWon(1, Rulebook.VenueTaken, await RushAsync(people.Index(), async it => (await BookAsync(it.Item, venue, 7, 14 + (it.Index / 60.0), 16)).Refusal));
+        AssertWon(1, VenueRefusals.Taken, await RushAsync(people.Index(), async it => (await BookAsync(it.Item, venue, 7, 14 + (it.Index / 60.0), 16)).Refusal));
 
         var (booking, officers) = ((await Get<VenueQueries>().Own(_keeper)).Bookings.Single().Id, await PeopleAsync(50, _committee.Id, Role.Operations));
         var answers = await RushAsync(officers, it => DecideAsync(it, booking));
-        AssertWon(1, Rulebook.VenueDecided, answers);
-        Assert.Equal(Rulebook.VenueDecided.After(officers[Array.IndexOf(answers, null)].Name), await DecideAsync(_keeper, booking));
+        AssertWon(1, VenueRefusals.Decided, answers);
+        Assert.Equal(VenueRefusals.Decided.After(officers[Array.IndexOf(answers, null)].Name), await DecideAsync(_keeper, booking));
     }
 
     [Fact]
@@ -48,15 +48,15 @@ public abstract partial class BookingSuite
 
         GoTo(8, 23.9);
         await Get<VenueBookings>().Wake(null!, Now, default);
-        Assert.Equal(Rulebook.VenueTaken.Rule, (await BookAsync(_neighbour, venue, 14, 14, 16)).Refusal?.Rule);
+        Assert.Equal(VenueRefusals.Taken.Rule, (await BookAsync(_neighbour, venue, 14, 14, 16)).Refusal?.Rule);
 
         GoTo(9, 0);
-        Assert.Equal(Rulebook.VenueDecided, await DecideAsync(_keeper, request));
+        Assert.Equal(VenueRefusals.Decided, await DecideAsync(_keeper, request));
         await Get<VenueBookings>().Wake(null!, Now, default);
         Assert.Equal([ActivityNews.VenueLapsed], await NewsAsync(_member));
 
         request = (await BookAsync(_neighbour, venue, 14, 14, 16)).Result;
-        Assert.Equal(Rulebook.ActivityReason, await Get<VenueBookings>().Decide(_keeper, request, new DecideBooking(NewId, false, "")));
+        Assert.Equal(ActivityRefusals.Reason, await Get<VenueBookings>().Decide(_keeper, request, new DecideBooking(NewId, false, "")));
         Assert.Null(await Get<VenueBookings>().Decide(_keeper, request, new DecideBooking(NewId, false, "那天检修")));
         Assert.Empty((await Get<VenueQueries>().View(_member, venue))!.Taken);
     }
@@ -81,11 +81,11 @@ public abstract partial class BookingSuite
     {
         var venues = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => VenueAsync()));
         Assert.Null((await BookAsync(_neighbour, venues[0], 90, 20, 21)).Refusal);
-        Assert.Equal(Rulebook.VenueTime, (await BookAsync(_neighbour, venues[0], 91, 8, 9)).Refusal);
-        Assert.Equal(Rulebook.VenueTime, (await BookAsync(_neighbour, venues[0], 0, 14, 16, times: 14)).Refusal);
+        Assert.Equal(VenueRefusals.Time, (await BookAsync(_neighbour, venues[0], 91, 8, 9)).Refusal);
+        Assert.Equal(VenueRefusals.Time, (await BookAsync(_neighbour, venues[0], 0, 14, 16, times: 14)).Refusal);
         Assert.Equal(Rulebook.NotFound, (await Get<VenueBookings>().Book(_neighbour, venues[0], new BookVenue(NewId, _member.Node, "党课", At(1, 9).Ms(), At(1, 10).Ms()))).Refusal);
 
-        AssertWon(3, Rulebook.VenuesOpen, await RushAsync(venues.Index(), async it => (await BookAsync(it.Index % 2 == 0 ? _member : _secretary, it.Item, 1, 14, 16)).Refusal));
+        AssertWon(3, VenueRefusals.VenuesOpen, await RushAsync(venues.Index(), async it => (await BookAsync(it.Index % 2 == 0 ? _member : _secretary, it.Item, 1, 14, 16)).Refusal));
         GoTo(1, 16);
         Assert.Null((await BookAsync(_member, venues[0], 2, 14, 16)).Refusal);
     }
@@ -102,7 +102,7 @@ public abstract partial class BookingSuite
         var view = (await Get<VenueQueries>().View(_member, venue))!;
         Assert.Equal((new NearVenue(near, "北 400 米", 400), At(8, 14)), (view.Closures.Single().Nearest, view.Taken.Single().From));
         Assert.EndsWith("北 900 米, 900 m away.", (await BookAsync(_member, venue, 2, 14, 16)).Refusal!.En, StringComparison.Ordinal);
-        Assert.Equal(Rulebook.VenueClosed.Rule, (await BookAsync(_member, far, 2, 20, 22)).Refusal?.Rule);
+        Assert.Equal(VenueRefusals.Closed.Rule, (await BookAsync(_member, far, 2, 20, 22)).Refusal?.Rule);
         Assert.Null((await BookAsync(_member, venue, 3, 14, 16)).Refusal);
     }
 
@@ -140,7 +140,7 @@ public abstract partial class BookingSuite
     [Fact]
     public async Task An_import_names_its_system_and_the_list_of_440_venues_has_at_most_40_KB()
     {
-        Assert.Equal(Rulebook.VenueSystem, VenueSheet.Ask(_keeper, _committee.Id, null));
+        Assert.Equal(VenueRefusals.System, VenueSheet.Ask(_keeper, _committee.Id, null));
         string[] lines = [.. Enumerable.Range(0, 440).Select(static nth => FormattableString.Invariant($"中关村街道第{nth}党群服务中心,海淀大街{nth}号,{116.41024449 + (nth * 0.00037)},39.91640428,中心"))];
         Assert.EndsWith("Lines to check: 3.", (await ImportAsync(lines[0], "没有坐标,某处,,,")).Refusal!.En, StringComparison.Ordinal);
         Assert.True((await ImportAsync(lines[0])).Done is { Added: 1, Changed: 0 });
@@ -185,7 +185,7 @@ public abstract partial class BookingSuite
     private static JsonSerializerOptions Unescaped { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     [Fact]
-    public async Task A_venue_at_0_0_is_refused() => Assert.Equal(Rulebook.VenuePlan, (await Get<VenueService>().Add(_keeper, new AddVenue(
+    public async Task A_venue_at_0_0_is_refused() => Assert.Equal(VenueRefusals.Plan, (await Get<VenueService>().Add(_keeper, new AddVenue(
         NewId, _committee.Id, new VenuePlan(VenueKind.Centre, "活动室", "海淀大街", "", 40, 8 * 60, 21 * 60, true, false, new Coordinates(CoordinateSystem.Bd09, 0, 0))))).Refusal);
 
     private static Coordinates North(int metres) => new(CoordinateSystem.Wgs84, 39.98 + (metres / MetresInDegree), 116.3);

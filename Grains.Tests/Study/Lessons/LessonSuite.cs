@@ -39,7 +39,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((true, false, false), (await SeesAsync(colleague, id), await SeesAsync(beijinger, id), await SeesAsync(villager, id)));
         Assert.Single((await Lessons.ForOfficer(_scene.Writer(_scene.Beijing), waiting: true, null)).Items);
         Assert.Equal(Rulebook.NotFound, await ReviewAsync(_scene.Henan, id));
-        Assert.Equal(Rulebook.LessonReviewer, await Get<LessonService>().Review(_scene.Writer(_scene.Branch), id, new ReviewLesson(Request(), _scene.Beijing.Id, true)));
+        Assert.Equal(LessonRefusals.Reviewer, await Get<LessonService>().Review(_scene.Writer(_scene.Branch), id, new ReviewLesson(Request(), _scene.Beijing.Id, true)));
 
         Assert.Null(await ReviewAsync(_scene.Beijing, id));
         Assert.Equal((true, false), (await SeesAsync(beijinger, id), await SeesAsync(villager, id)));
@@ -48,7 +48,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.False(await SeesAsync(beijinger, id));
         Assert.Null(await ReviewAsync(_scene.Centre, id));
         Assert.True(await SeesAsync(villager, id));
-        Assert.Equal(Rulebook.LessonOwn, await ReviewAsync(_scene.Beijing, await RecordAsync(_scene.Writer(_scene.Beijing))));
+        Assert.Equal(LessonRefusals.Own, await ReviewAsync(_scene.Beijing, await RecordAsync(_scene.Writer(_scene.Beijing))));
     }
 
     [Fact]
@@ -70,15 +70,15 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_lesson_lasts_at_most_5_minutes_and_has_at_most_200_MB()
     {
         Assert.Null((await SendAsync(_speaker, SampleRecordings.Read("video-300s.mp4"))).Refusal);
-        Assert.Equal(Rulebook.LessonSize, (await SendAsync(_speaker, SampleRecordings.Mp3(301))).Refusal);
-        Assert.Equal(Rulebook.RecordingType, (await SendAsync(_speaker, SampleRecordings.Read("opus.mp4"))).Refusal);
+        Assert.Equal(MediaRefusals.LessonSize, (await SendAsync(_speaker, SampleRecordings.Mp3(301))).Refusal);
+        Assert.Equal(MediaRefusals.RecordingType, (await SendAsync(_speaker, SampleRecordings.Read("opus.mp4"))).Refusal);
 
         const long Limit = 200 * 1024 * 1024;
         var id = Scene.Id("y-");
         await AppendAsync(_speaker, id, 0, [1]);
         await hub.Database.Execute($"update media set bytes = {Limit - 1} where name = {id + "/0"}");
         Assert.Equal((null, Limit), await AppendAsync(_speaker, id, Limit - 1, [1]));
-        Assert.Equal((Rulebook.LessonSize, Limit), await AppendAsync(_speaker, id, Limit, [1]));
+        Assert.Equal((MediaRefusals.LessonSize, Limit), await AppendAsync(_speaker, id, Limit, [1]));
     }
 
     [Fact]
@@ -88,7 +88,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         await Task.WhenAll(AppendAsync(_speaker, id, 0, bytes[..1000]), AppendAsync(_speaker, id, 0, bytes[..1000]));
         Assert.Equal((null, 1000), await AppendAsync(_speaker, id, 2000, bytes[2000..]));
         Assert.Equal(0, await Get<ResumableUploads>().Received(_scene.Editor(_scene.Branch).Member, id, default));
-        Assert.Equal(Rulebook.LessonIncomplete, await FinishAsync());
+        Assert.Equal(LessonRefusals.Incomplete, await FinishAsync());
 
         await AppendAsync(_speaker, id, 1000, bytes[1000..]);
         Assert.All(await Task.WhenAll(FinishAsync(), FinishAsync()), Assert.Null);
@@ -106,11 +106,11 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task Only_a_marked_text_is_voiced_both_are_credited_and_the_reading_is_withdrawn_with_the_text()
     {
         var item = await _scene.PublishAsync(_scene.Branch, StudyScene.Text("预备期") with { Author = "李明" });
-        Assert.Equal(Rulebook.LessonScript, (await SendAsync(_speaker, item: item)).Refusal);
+        Assert.Equal(LessonRefusals.Script, (await SendAsync(_speaker, item: item)).Refusal);
         Assert.Equal(Rulebook.NotFound, await Get<LessonScripts>().Mark(_speaker, item, new MarkScript(Request(), true)));
         Assert.Null(await Get<LessonScripts>().Mark(_scene.Writer(_scene.Branch), item, new MarkScript(Request(), true)));
         Assert.Single(await Get<LessonScripts>().ForMember(_speaker));
-        Assert.Equal(Rulebook.LessonScript, (await SendAsync(await _scene.MemberAsync(_scene.Village), item: item)).Refusal);
+        Assert.Equal(LessonRefusals.Script, (await SendAsync(await _scene.MemberAsync(_scene.Village), item: item)).Refusal);
 
         var lesson = (await Lessons.Find(_speaker, (await SendAsync(_speaker, item: item)).Id))!;
         Assert.Equal(("李明", _speaker.Name), (lesson.TextAuthor, lesson.Speaker));
@@ -203,7 +203,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
     public async Task A_call_shows_the_branch_that_23_of_59_have_recorded_until_its_last_day()
     {
         var calls = Get<LessonCalls>();
-        Assert.Equal(Rulebook.LessonCall, await calls.Open(_scene.Writer(_scene.Company), new CallForLessons(Request(), _scene.Company.Id, "小事", Today.AddDays(-1))));
+        Assert.Equal(LessonRefusals.Call, await calls.Open(_scene.Writer(_scene.Company), new CallForLessons(Request(), _scene.Company.Id, "小事", Today.AddDays(-1))));
         Assert.Null(await calls.Open(_scene.Writer(_scene.Company), new CallForLessons(Request(), _scene.Company.Id, "小事", Today)));
         var call = Assert.Single(await calls.ForMember(_speaker)).Id;
         for (var nth = 0; nth < 56; nth++)
@@ -220,7 +220,7 @@ public abstract class LessonSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(new LessonCall(call, "公司", "小事", Today, 61, 23), Assert.Single(await calls.ForOfficer(_scene.Writer(_scene.Company))));
         Assert.Empty(await calls.ForMember(_scene.Writer(_scene.Village)));
         GoTo(Today.AddDays(1));
-        Assert.Equal(Rulebook.LessonCallOver, (await SendAsync(_speaker, call: call)).Refusal);
+        Assert.Equal(LessonRefusals.CallOver, (await SendAsync(_speaker, call: call)).Refusal);
     }
 
     [Fact]

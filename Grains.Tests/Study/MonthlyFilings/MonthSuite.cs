@@ -270,18 +270,18 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(refusal);
         var open = Assert.Single(await Corrections.OfMember(member.Member));
         Assert.Equal(hub.Services.GetRequiredService<WorkingDays>().EndOf(hub.Clock.GetUtcNow(), 5).ToUnixTimeMilliseconds(), open.DueAt);
-        Assert.Equal(Rulebook.CorrectionRunning, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
+        Assert.Equal(CorrectionRefusals.Running, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
 
-        Assert.Equal(Rulebook.CorrectionEntered, (await Corrections.Decide(secretary, id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
-        Assert.Equal(Rulebook.CorrectionReason, (await Corrections.Decide(above, id, new DecideCorrection(Request(), true, " ", 1))).Refusal);
+        Assert.Equal(CorrectionRefusals.Entered, (await Corrections.Decide(secretary, id, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
+        Assert.Equal(CorrectionRefusals.Reason, (await Corrections.Decide(above, id, new DecideCorrection(Request(), true, " ", 1))).Refusal);
         Assert.Null((await Corrections.Decide(above, id, new DecideCorrection(Request(), false, "签到表上没有"))).Refusal);
 
         var up = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Result;
-        Assert.Equal(Rulebook.CorrectionEntered, (await Corrections.Decide(above, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
-        Assert.Equal(Rulebook.CorrectionAbove, (await Corrections.Decide(secretary, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
+        Assert.Equal(CorrectionRefusals.Entered, (await Corrections.Decide(above, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
+        Assert.Equal(RightRefusals.CorrectionAbove, (await Corrections.Decide(secretary, up, new DecideCorrection(Request(), true, "到了", 1))).Refusal);
         Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Centre), up, new DecideCorrection(Request(), true, "有照片为证", 1))).Refusal);
         Assert.Equal(1, (await Lines.Of(member.Member, _month)).Figures[^1].Count);
-        Assert.Equal(Rulebook.CorrectionFinal, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
+        Assert.Equal(CorrectionRefusals.Final, (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, about))).Refusal);
     }
 
     [Fact]
@@ -300,7 +300,7 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (member, officer, days) = (await _scene.MemberAsync(_scene.Branch), _scene.Editor(_scene.Branch), _month.Last.Day);
         var id = (await Corrections.File(member.Member, new FileCorrection(Request(), CorrectionField.Figure, null, null, $"{_month}/days"))).Result;
-        Assert.Equal(Rulebook.CorrectionFigure, (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days + 1))).Refusal);
+        Assert.Equal(CorrectionRefusals.Figure, (await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days + 1))).Refusal);
         Assert.Null((await Corrections.Decide(officer, id, new DecideCorrection(Request(), true, "每天都来", days))).Refusal);
         await hub.Grains.GetGrain<IMemberGrain>(member.Member).Visit();
         Assert.Equal(days, (await Lines.Of(member.Member, _month)).Figures[0].Count);
@@ -314,8 +314,8 @@ public abstract class MonthSuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = (await Corrections.File(member.Member, asked)).Result;
         hub.Clock.Advance(TimeSpan.FromDays(9));
         Assert.Equal(id, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Result);
-        Assert.Equal(Rulebook.CorrectionRunning, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Refusal);
-        Assert.Equal(Rulebook.CorrectionAbove, (await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), false, "没有来过"))).Refusal);
+        Assert.Equal(CorrectionRefusals.Running, (await Corrections.File(member.Member, asked with { RequestId = Request() })).Refusal);
+        Assert.Equal(RightRefusals.CorrectionAbove, (await Corrections.Decide(_scene.Editor(_scene.Branch), id, new DecideCorrection(Request(), false, "没有来过"))).Refusal);
         Assert.Null((await Corrections.Decide(_scene.Editor(_scene.Beijing), id, new DecideCorrection(Request(), false, "没有来过"))).Refusal);
     }
 

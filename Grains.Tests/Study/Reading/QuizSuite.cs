@@ -104,10 +104,10 @@ public abstract class QuizSuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var text = Text(1);
         var lacking = await _scene.WriteAsync(_scene.Branch, text with { Questions = [text.Questions![0] with { Why = "" }] });
-        Assert.Equal(Rulebook.StudyQuestion, await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Question, await _scene.Study.Submit(_scene.Writer(_scene.Branch), lacking, new StepItem(StudyScene.Request(), 1)));
 
         // JSON may hold null where the type does not.
-        Assert.Equal(Rulebook.StudyQuestion, (await _scene.Study.Save(_scene.Writer(_scene.Branch), lacking, text with { Revision = 1, Questions = [null!] })).Refusal);
+        Assert.Equal(StudyRefusals.Question, (await _scene.Study.Save(_scene.Writer(_scene.Branch), lacking, text with { Revision = 1, Questions = [null!] })).Refusal);
 
         var item = await PublishAsync(2);
         var asked = await OpenAsync();

@@ -122,14 +122,14 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal([1], await PointsAsync(member, 1));
         var reader = await _scene.MemberAsync(_scene.Branch);
         await SubmitAsync(item, new Flag(reader, seq, "不实"));
-        Assert.Equal(Rulebook.EditOther, (await TryAsync(item, new TakeBack(reader, seq))).Refusal);
+        Assert.Equal(PostRefusals.EditOther, (await TryAsync(item, new TakeBack(reader, seq))).Refusal);
         await SubmitAsync(item, new TakeBack(member, seq));
         await SubmitAsync(item, new TakeBack(member, seq));
 
         Assert.Equal([1, -1], await PointsAsync(member, 2));
         Assert.Empty((await Threads.Page(reader, item))!.Items);
         Assert.Empty(await hub.Services.GetRequiredService<LogQueries>().Flags(item, "m-officer"));
-        Assert.Equal(Rulebook.AppealTarget, (await TryAsync(item, new Appeal(member, seq, "我后悔了"))).Refusal);
+        Assert.Equal(ModerationRefusals.AppealTarget, (await TryAsync(item, new Appeal(member, seq, "我后悔了"))).Refusal);
         Assert.Equal(Worth.Point, (await SayAsync(item, member, Own)).Worth);
     }
 
@@ -141,7 +141,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         var (one, other) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch));
         var seq = (await SayAsync(item, member, Own)).Seq;
         Assert.Equal([1], await PointsAsync(member, 1));
-        Assert.Equal(Rulebook.OfficerOnly, (await TryAsync(item, new Hide(reader, seq, "无关"))).Refusal);
+        Assert.Equal(RightRefusals.OfficerOnly, (await TryAsync(item, new Hide(reader, seq, "无关"))).Refusal);
         await SubmitAsync(item, new Flag(reader, seq, "离题"));
         Assert.Contains(await WaitsAsync(other), it => it is { Kind: MatterKind.Flags } && it.Id == item);
 
@@ -152,7 +152,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal(item, Assert.Single(await hub.Services.GetRequiredService<ModerationNoticeSource>().Hidden(member.Member, DateTimeOffset.UnixEpoch, default)).Gathering);
 
         await SubmitAsync(item, new Appeal(member, seq, "说的是我们站点的事"));
-        Assert.Equal(Rulebook.AppealSameOfficer, (await TryAsync(item, new DecideAppeal(one, seq, true, ""))).Refusal);
+        Assert.Equal(ModerationRefusals.AppealSameOfficer, (await TryAsync(item, new DecideAppeal(one, seq, true, ""))).Refusal);
         Assert.Contains(await WaitsAsync(other), it => it.Id == item);
         Assert.DoesNotContain(await WaitsAsync(one), it => it.Id == item);
         await SubmitAsync(item, new DecideAppeal(other, seq, true, ""));
@@ -202,7 +202,7 @@ public abstract class ReflectionSuite(GrainsOverStorage hub) : IAsyncLifetime
             last = (await SayAsync(item, other, $"第{depth}层", last)).Seq;
         }
 
-        Assert.Equal(Rulebook.PostDepth, (await TryAsync(item, new Post(other, "c-deep", "第5层", last, null))).Refusal);
+        Assert.Equal(PostRefusals.Depth, (await TryAsync(item, new Post(other, "c-deep", "第5层", last, null))).Refusal);
         await SayAsync(item, other, Others[0]);
         var page = (await Threads.Page(member, item))!;
         Assert.Equal([Others[0], Own, "第1层", "第2层", "第3层", "第4层"], page.Items.Select(static it => it.Text));

@@ -157,7 +157,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.PublishAsync(_scene.Branch, $"第{n}篇");
         }
 
-        Assert.Equal(Rulebook.StudyFull, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("第6篇"))).Refusal);
+        Assert.Equal(StudyRefusals.Full, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("第6篇"))).Refusal);
         await _scene.PublishAsync(_scene.Branch, StudyScene.Text("另一栏", StudyColumn.Theory));
         var urgent = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("紧急"));
         Assert.Null(await Study.Urgent(_scene.Writer(_scene.Branch), urgent, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")));
@@ -172,7 +172,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             await _scene.PublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = $"动态{n}" });
         }
 
-        Assert.Equal(Rulebook.StudyNewsFull, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = "动态4" })).Refusal);
+        Assert.Equal(StudyRefusals.NewsFull, (await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("", StudyColumn.News) with { Body = "动态4" })).Refusal);
         var week = await Readers.Week(await _scene.MemberAsync(_scene.Branch), null);
         Assert.Equal(3, week.Items.Count(static it => it.Column == StudyColumn.News));
     }
@@ -201,7 +201,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var reader = await _scene.MemberAsync(_scene.Branch);
         var all = Enum.GetValues<StudyTopic>();
-        Assert.Equal(Rulebook.StudyChoices, await Readers.Choose(reader, new ChooseStudy(all[..11], [])));
+        Assert.Equal(StudyRefusals.Choices, await Readers.Choose(reader, new ChooseStudy(all[..11], [])));
 
         var story = await _scene.PublishAsync(_scene.Centre, StudyScene.Text("半条被子", StudyColumn.History));
         Assert.Equal(story, (await Readers.Week(reader, null)).Pick?.Id);
@@ -224,9 +224,9 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var (writer, editor, reader) = (_scene.Writer(_scene.Branch), _scene.Editor(_scene.Branch), await _scene.MemberAsync(_scene.Branch));
         var id = await _scene.WriteAsync(_scene.Branch, StudyScene.Text("初稿"));
-        Assert.Equal(Rulebook.StudyStage, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Stage, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 1)));
-        Assert.Equal(Rulebook.StudyOwn, await Study.Release(writer, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Own, await Study.Release(writer, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(Rulebook.NotFound, await Study.Release(reader, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Empty(await _scene.TitlesAsync(reader));
 
@@ -247,14 +247,14 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var secretary = _scene.Editor(_scene.Branch);
         var (branch, company) = (Row(_scene.Branch), Row(_scene.Company));
-        Assert.Equal(Rulebook.StudyPolicy, await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 4)));
-        Assert.Equal(Rulebook.StudyPolicy, await Study.Policy(_scene.Editor(_scene.Company), company, new SetReviewers(StudyScene.Request(), 0)));
+        Assert.Equal(StudyRefusals.Policy, await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 4)));
+        Assert.Equal(StudyRefusals.Policy, await Study.Policy(_scene.Editor(_scene.Company), company, new SetReviewers(StudyScene.Request(), 0)));
         Assert.Null(await Study.Policy(secretary, branch, new SetReviewers(StudyScene.Request(), 2)));
         var (id, refusal) = await _scene.TryPublishAsync(_scene.Branch, StudyScene.Text("要两个人"));
         Assert.Null(refusal);
         var reader = await _scene.MemberAsync(_scene.Branch);
         Assert.Empty(await _scene.TitlesAsync(reader));
-        Assert.Equal(Rulebook.StudyStage, await Study.Release(secretary, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Stage, await Study.Release(secretary, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Null(await Study.Release(_scene.Editor(_scene.Beijing), id, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(["要两个人"], await _scene.TitlesAsync(reader));
 
@@ -272,7 +272,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Equal((null, 2), await Study.Save(one, id, first));
         // Its answer was lost, and the device sends it again.
         Assert.Equal((null, 2), await Study.Save(one, id, first));
-        Assert.Equal(Rulebook.StudyOvertaken, (await Study.Save(other, id, StudyScene.Text("乙改的", revision: 1))).Refusal);
+        Assert.Equal(StudyRefusals.Overtaken, (await Study.Save(other, id, StudyScene.Text("乙改的", revision: 1))).Refusal);
         Assert.Equal(("甲改的", one.Name), (await Study.Open(other, id)) is { } now ? (now.Title, now.EditedName) : default);
         Assert.Equal((null, 3), await Study.Save(other, id, StudyScene.Text("合在一起", revision: 2)));
     }
@@ -293,7 +293,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
 
         Assert.Null(await Study.Release(_scene.Writer(_scene.Branch), good, new StepItem(StudyScene.Request(), 1)));
         Assert.Equal(member.Name, (await Readers.Item(member, good))!.Text!.Author);
-        Assert.Equal(Rulebook.StudyReason, await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "")));
+        Assert.Equal(StudyRefusals.Reason, await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "")));
         Assert.Null(await Study.Return(_scene.Editor(_scene.Branch), poor, new StepWhy(StudyScene.Request(), 1, "和上一篇重复")));
         Assert.Equal((StudyStage.Refused, "和上一篇重复"), (await Readers.Articles(member.Member)).Where(it => it.Id == poor).Select(static it => (it.Stage, it.Answer)).Single());
     }
@@ -337,7 +337,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await Readers.Read(reader, id, new ReadItem(1, 1_000)));
         var writer = _scene.Writer(_scene.Branch);
         Assert.Null((await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 1) with { Body = "改正后的比例。" })).Refusal);
-        Assert.Equal(Rulebook.StudyReason, await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Equal(StudyRefusals.Reason, await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 2)));
         Assert.Null((await Study.Save(writer, id, StudyScene.Text("党费比例", revision: 2) with { Body = "改正后的比例。", Reason = "比例写错" })).Refusal);
         Assert.Null(await Study.Submit(writer, id, new StepItem(StudyScene.Request(), 3)));
         Assert.Null(await Study.Release(_scene.Editor(_scene.Branch), id, new StepItem(StudyScene.Request(), 3)));
@@ -381,7 +381,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var id = await _scene.WriteAsync(_scene.Beijing, StudyScene.Text("台风今晚登陆"));
         // Two officers there, two in the branch, and the reader.
         Assert.Equal(5, await Study.Audience(_scene.Beijing.Id, _scene.Beijing.Path));
-        Assert.Equal(Rulebook.StudyUrgentReason, await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚就要来了")));
+        Assert.Equal(StudyRefusals.UrgentReason, await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚就要来了")));
         Assert.Null(await Study.Urgent(writer, id, new StepWhy(StudyScene.Request(), 1, "台风今晚登陆，请马上回站")));
         Assert.Equal(5, await _scene.Scene.ScalarAsync<long>("select count(*) from inbox where place = @id and next_at is not null", new { id }));
         Assert.Equal([id], (await Readers.Week(reader, null)).Urgent.Select(static it => it.Id));
@@ -392,7 +392,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Empty((await Readers.Week(reader, null)).Urgent);
         Assert.Equal(4, await _scene.Scene.ScalarAsync<long>("select count(*) from inbox where place = @id and next_at is not null", new { id }));
 
-        Assert.Equal(Rulebook.StudyOwn, await Study.Sign(writer, id, new StepItem(StudyScene.Request(), 1)));
+        Assert.Equal(StudyRefusals.Own, await Study.Sign(writer, id, new StepItem(StudyScene.Request(), 1)));
         Assert.Contains(await WaitsAsync(_scene.Editor(_scene.Beijing)), it => it.Id == id);
         Assert.DoesNotContain(await WaitsAsync(_scene.Editor(_scene.Centre)), it => it.Id == id);
         var above = await Node.UpAsync(hub.Grains, _scene.Editor(_scene.Centre).Member);
@@ -474,7 +474,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         Assert.Null(await StartAsync());
 
         await hub.Database.Execute($"update virtual_branch set state = {VirtualState.Suspended} where node = {group}");
-        Assert.Equal(Rulebook.VirtualSuspended, await StartAsync());
+        Assert.Equal(RightRefusals.VirtualSuspended, await StartAsync());
 
         async Task<Refusal?> StartAsync() => (await together.Start(await _scene.ActorAsync(member), item, new StartTogether(StudyScene.Request(), group))).Refusal;
     }
@@ -489,7 +489,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
             outcomes.Add(await Study.Urgent(_scene.Writer(_scene.Branch), id, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站")));
         }
 
-        Assert.Equal([null, null, Rulebook.StudyUrgentFull], outcomes);
+        Assert.Equal([null, null, StudyRefusals.UrgentFull], outcomes);
     }
 
     [Fact]
@@ -497,7 +497,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
     {
         var ids = await Task.WhenAll(Enumerable.Range(0, 5).Select(n => _scene.WriteAsync(_scene.Branch, StudyScene.Text($"紧急{n}"))));
         var outcomes = await Task.WhenAll(ids.Select(id => Study.Urgent(_scene.Writer(_scene.Branch), id, new StepWhy(StudyScene.Request(), 1, "今晚台风登陆，请马上回站"))));
-        Assert.Equal((2, 3), (outcomes.Count(static it => it is null), outcomes.Count(static it => it == Rulebook.StudyUrgentFull)));
+        Assert.Equal((2, 3), (outcomes.Count(static it => it is null), outcomes.Count(static it => it == StudyRefusals.UrgentFull)));
     }
 
     [Fact]
@@ -516,7 +516,7 @@ public abstract class StudySuite(GrainsOverStorage hub) : IAsyncLifetime
         var (id, editor) = (await _scene.PublishAsync(_scene.Branch, "初稿"), _scene.Editor(_scene.Branch));
         Assert.Null(await Study.Policy(editor, Row(_scene.Branch), new SetReviewers(StudyScene.Request(), 0)));
         Assert.Null((await Study.Save(editor, id, StudyScene.Text("二稿", revision: 1))).Refusal);
-        Assert.Equal(Rulebook.StudyReason, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
+        Assert.Equal(StudyRefusals.Reason, await Study.Release(editor, id, new StepItem(StudyScene.Request(), 2)));
     }
 
     [Fact]

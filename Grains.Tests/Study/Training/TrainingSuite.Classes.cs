@@ -18,12 +18,12 @@ public abstract partial class TrainingSuite
         foreach (var draft in incomplete)
         {
             var id = (await classes.Create(Organiser, _scene.Beijing.Id, new SaveClass(NewId, 0, draft, null))).Result;
-            Assert.Equal(Rulebook.TrainingFiveFields, await classes.Open(Organiser, id, Request));
+            Assert.Equal(TrainingRefusals.FiveFields, await classes.Open(Organiser, id, Request));
             Assert.Equal(Rulebook.NotFound, await Get<Enrolments>().Enrol(_member, id, Request));
             Assert.Null(await classes.Cancel(Organiser, id, new CancelClass(NewId, null)));
         }
 
-        Assert.Equal(Rulebook.TrainingFiveFields, await classes.Save(Organiser, await OpenAsync(plan), new SaveClass(NewId, 2, incomplete[0], Questions)));
+        Assert.Equal(TrainingRefusals.FiveFields, await classes.Save(Organiser, await OpenAsync(plan), new SaveClass(NewId, 2, incomplete[0], Questions)));
     }
 
     [Fact]
@@ -31,22 +31,22 @@ public abstract partial class TrainingSuite
     {
         var (plan, id) = (Plan(), await OpenAsync(Plan(), _member));
         Assert.Equal(Rulebook.Invalid, await Save(null));
-        Assert.Equal(Rulebook.TrainingText, await Save(plan with { Title = null! }));
-        Assert.Equal(Rulebook.TrainingPlaces, await Save(plan with { Places = -1 }));
+        Assert.Equal(TrainingRefusals.Text, await Save(plan with { Title = null! }));
+        Assert.Equal(TrainingRefusals.Places, await Save(plan with { Places = -1 }));
         Assert.Equal(Rulebook.NotFound, await Save(plan with { Base = "tb-none" }));
         HalfDay[][] wrong = [null!, [null!], [new(Now.Ms(), long.MaxValue)], [new(Now.Ms(), 0)], [.. plan.HalfDays, .. plan.HalfDays]];
         foreach (var halfDays in wrong)
         {
-            Assert.Equal(Rulebook.TrainingHalfDays, await Save(plan with { HalfDays = halfDays }));
+            Assert.Equal(TrainingRefusals.HalfDays, await Save(plan with { HalfDays = halfDays }));
         }
 
         Assert.Null(await Save(Plan(halfDays: 2)));
         Assert.Equal([TrainingNoticeKind.Rescheduled], await NoticesAsync(_member));
-        Assert.Equal(Rulebook.TrainingVersion, await Save(plan));
+        Assert.Equal(TrainingRefusals.Version, await Save(plan));
 
         Assert.Null(await TickAsync(id, _member));
-        Assert.Equal(Rulebook.TrainingStarted, await Save(plan));
-        Assert.Equal(Rulebook.TrainingAttended, await Get<Enrolments>().Leave(_member, id, Request));
+        Assert.Equal(TrainingRefusals.Started, await Save(plan));
+        Assert.Equal(TrainingRefusals.Attended, await Get<Enrolments>().Leave(_member, id, Request));
         Assert.Null(await TickAsync(id, _member, present: false));
         Assert.Null(await Get<Classes>().Cancel(Organiser, id, new CancelClass(NewId, "台风")));
         Assert.Contains(TrainingNoticeKind.Cancelled, await NoticesAsync(_member));
@@ -64,7 +64,7 @@ public abstract partial class TrainingSuite
 
         Assert.All(await Task.WhenAll(before.Participants[..7].Select(it => Task.Run(() => enrolments.Leave(people[it.Member], id, Request)))), Assert.Null);
         Assert.Null(await enrolments.Remove(Organiser, id, new RemoveParticipant(NewId, before.Participants[7].Member)));
-        Assert.Equal(Rulebook.TrainingPlaces, await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 9)));
+        Assert.Equal(TrainingRefusals.Places, await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 9)));
         Assert.Null(await enrolments.SetPlaces(Organiser, id, new SetClassPlaces(NewId, 12)));
 
         var after = (await Get<ClassQueries>().Desk(Organiser, id))!;
@@ -72,7 +72,7 @@ public abstract partial class TrainingSuite
         Assert.Equal(before.Waiting[10..].Select(static it => it.Member), after.Waiting.Select(static it => it.Member));
         Assert.Equal([TrainingNoticeKind.Placed], await NoticesAsync(movedUp));
         Assert.Equal((12, 1, 0, 1), (after.Participants.Length, await InboxAsync(movedUp), await InboxAsync(next), (await ViewAsync(id, next)).Position));
-        Assert.Equal(Rulebook.TrainingNoPlace, await TickAsync(id, next));
+        Assert.Equal(TrainingRefusals.NoPlace, await TickAsync(id, next));
 
         var removed = people[before.Participants[7].Member];
         Assert.Equal([DecisionKind.Enrolment], await Annulments.AnnulAllAsync(hub, removed));
@@ -105,17 +105,17 @@ public abstract partial class TrainingSuite
         var first = await Code();
         Assert.Null(await Enter(_member, first));
         Advance(TimeSpan.FromSeconds(35));
-        Assert.Equal(Rulebook.TrainingCode, await Enter(late, first));
+        Assert.Equal(TrainingRefusals.Code, await Enter(late, first));
 
         var guesses = await Task.WhenAll(Enumerable.Range(0, 15).Select(_ => Task.Run(() => Enter(guesser, "guess"))));
-        Assert.Equal(10, guesses.Count(static it => it == Rulebook.TrainingCode));
-        Assert.Equal(Rulebook.TrainingCodeTries, await Enter(guesser, await Code()));
+        Assert.Equal(10, guesses.Count(static it => it == TrainingRefusals.Code));
+        Assert.Equal(TrainingRefusals.CodeTries, await Enter(guesser, await Code()));
 
         Advance(TimeSpan.FromHours(2));
         Assert.Null(await Enter(late, await Code()));
         Assert.Equal(0, (await HoursAsync()).Hours);
         Advance(TimeSpan.FromHours(1));
-        Assert.Equal((null, Rulebook.TrainingCheckInTime), (await Code(), await TickAsync(id, _member, 1)));
+        Assert.Equal((null, TrainingRefusals.CheckInTime), (await Code(), await TickAsync(id, _member, 1)));
         Assert.Equal((3, 0), ((await HoursAsync()).Hours, (await HoursAsync(late)).Hours));
 
         async Task<string?> Code() => (await checkIns.Hall(Organiser, id))!.Code;
@@ -131,13 +131,13 @@ public abstract partial class TrainingSuite
         Assert.Null(await classes.Save(colleague, sat, new SaveClass(NewId, 2, plan with { Title = "改名" }, null)));
         Assert.True(await Get<ClassQueries>().Desk(colleague, sat) is { Editable: true, Questions: null });
         await SitAsync(sat, colleague, 5, handIn: false);
-        Assert.Equal(Rulebook.TrainingStarted, await classes.ShowKey(colleague, sat, Request));
+        Assert.Equal(TrainingRefusals.Started, await classes.ShowKey(colleague, sat, Request));
 
         Assert.Null(await classes.ShowKey(colleague, read, Request));
         Assert.Equal(5, (await Get<ClassQueries>().Desk(colleague, read))!.Questions!.Length);
-        Assert.Equal(Rulebook.TrainingExaminer, await Get<Exams>().Start(colleague, read, Request));
+        Assert.Equal(TrainingRefusals.Examiner, await Get<Exams>().Start(colleague, read, Request));
         Assert.Null(await classes.Save(colleague, read, new SaveClass(NewId, 2, plan, Questions[1..])));
-        Assert.Equal(Rulebook.TrainingExaminer, await Get<Exams>().Start(Organiser, read, Request));
+        Assert.Equal(TrainingRefusals.Examiner, await Get<Exams>().Start(Organiser, read, Request));
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public abstract partial class TrainingSuite
         Assert.All(running.Questions, static it => Assert.Equal((null, null), (it.Right, it.Why)));
 
         Advance(TimeSpan.FromMinutes(1));
-        Assert.Equal(Rulebook.TrainingHandedIn, await exams.Answer(_member, id, new AnswerExam(NewId, 4, 0)));
+        Assert.Equal(TrainingRefusals.HandedIn, await exams.Answer(_member, id, new AnswerExam(NewId, 4, 0)));
         await exams.Wake(null!, Now, default);
         Assert.True((await ViewAsync(id)).Exam is { Score: 60, Passed: true, Questions: [] });
     }
@@ -182,7 +182,7 @@ public abstract partial class TrainingSuite
         Advance(TimeSpan.FromDays(7, hours: 14));
         Assert.Null(await Get<Exams>().Start(people[0], id, Request));
         Advance(TimeSpan.FromHours(1));
-        Assert.Equal(Rulebook.TrainingExamTime, await Get<Exams>().Start(people[1], id, Request));
+        Assert.Equal(TrainingRefusals.ExamTime, await Get<Exams>().Start(people[1], id, Request));
     }
 
     [Fact]
@@ -190,7 +190,7 @@ public abstract partial class TrainingSuite
     {
         var people = await MembersAsync(3);
         var id = await OpenAsync(Plan(halfDays: 5), people);
-        Assert.Equal(Rulebook.TrainingExamTime, await Get<Exams>().Start(people[0], id, Request));
+        Assert.Equal(TrainingRefusals.ExamTime, await Get<Exams>().Start(people[0], id, Request));
         Advance(TimeSpan.FromDays(4));
         foreach (var (person, halfDays, right, certified) in new[] { (people[0], 4, 3, true), (people[1], 3, 5, false), (people[2], 5, 2, false) })
         {
@@ -201,9 +201,9 @@ public abstract partial class TrainingSuite
 
         Assert.Null(await TickAsync(id, people[1], 4));
         Assert.NotNull((await ViewAsync(id, people[1])).Certificate);
-        Assert.Equal(Rulebook.TrainingCertified, await TickAsync(id, people[1], 4, present: false));
+        Assert.Equal(TrainingRefusals.Certified, await TickAsync(id, people[1], 4, present: false));
         await SitAsync(id, people[2], 2);
-        Assert.Equal(Rulebook.TrainingAttempts, await Get<Exams>().Start(people[2], id, Request));
+        Assert.Equal(TrainingRefusals.Attempts, await Get<Exams>().Start(people[2], id, Request));
     }
 
     [Fact]
@@ -234,7 +234,7 @@ public abstract partial class TrainingSuite
     {
         var (policies, root, today) = (Get<TrainingPolicies>(), _scene.Editor(_scene.Centre), Calendar.DateOf(Now));
         var change = new SetTrainingPolicy(NewId, 0, 60, 5, "新规划", "党委会", today);
-        Assert.Equal(Rulebook.PolicyOnly, await policies.Set(Organiser, change));
+        Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(Organiser, change));
         Assert.Null(await policies.Set(root, change));
         // Not in force today. It also restores the defaults for the other tests.
         Assert.Null(await policies.Set(root, new SetTrainingPolicy(NewId, 1, 56, 3, "恢复", "党委会", today.AddYears(1))));
@@ -250,11 +250,11 @@ public abstract partial class TrainingSuite
         var (bases, people) = (Get<TrainingBases>(), await MembersAsync(6));
         var id = (await bases.Create(Organiser, _scene.Beijing.Id, new SaveBase(NewId, "党群服务中心", "3 号楼", null, ["周岚"]))).Result;
         Assert.Equal("党群服务中心", (await ViewAsync(await OpenAsync(Plan() with { Base = id }))).BaseName);
-        Assert.Equal(Rulebook.TrainingVisit, (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "别人", 10))).Refusal);
+        Assert.Equal(TrainingRefusals.Visit, (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "别人", 10))).Refusal);
         var visit = (await bases.AddVisit(Organiser, id, new AddVisit(NewId, Now.AddDays(1).Ms(), "周岚", 10))).Result;
 
         var answers = await Task.WhenAll(people.Select(it => Task.Run(() => bases.Book(it, visit, new BookVisit(NewId, 3)))));
-        Assert.Equal(3, answers.Count(static it => it == Rulebook.TrainingVisitFull));
+        Assert.Equal(3, answers.Count(static it => it == TrainingRefusals.VisitFull));
         Assert.Null(await bases.Book(people[Array.IndexOf(answers, null)], visit, new BookVisit(NewId, 0)));
         Assert.Null(await bases.Book(_member, visit, new BookVisit(NewId, 4)));
         Assert.True((await bases.View(_member, id))!.Visits is [{ Booked: 10, Mine: 4, Bookings: [] }]);

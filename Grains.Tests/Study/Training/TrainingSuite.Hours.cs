@@ -59,18 +59,18 @@ public abstract partial class TrainingSuite
     public async Task A_course_gives_its_hours_once_after_a_passed_quiz()
     {
         var id = await OpenAsync(Plan() with { Online = true, Hours = 2.5 });
-        Assert.Equal(Rulebook.TrainingExaminer, await Get<Exams>().Start(Organiser, id, Request));
+        Assert.Equal(TrainingRefusals.Examiner, await Get<Exams>().Start(Organiser, id, Request));
         for (var right = 0; right < 3; right++)
         {
             await SitAsync(id, _member, right);
         }
 
-        Assert.Equal((0, Rulebook.TrainingAttempts), ((await HoursAsync()).Hours, await Get<Exams>().Start(_member, id, Request)));
+        Assert.Equal((0, TrainingRefusals.Attempts), ((await HoursAsync()).Hours, await Get<Exams>().Start(_member, id, Request)));
         Assert.Empty((await ViewAsync(id)).Exam!.Questions);
 
         Advance(TimeSpan.FromDays(1));
         await SitAsync(id, _member, 3);
-        Assert.Equal(Rulebook.TrainingPassed, await Get<Exams>().Start(_member, id, Request));
+        Assert.Equal(TrainingRefusals.Passed, await Get<Exams>().Start(_member, id, Request));
         Assert.Null(await Get<Classes>().Cancel(Organiser, id, new CancelClass(NewId, "内容过时")));
         Assert.Equal((2.5, "见条例", null), ((await HoursAsync()).Hours, (await ViewAsync(id)).Exam!.Questions[0].Why, (await ViewAsync(id)).Certificate));
     }
@@ -80,7 +80,7 @@ public abstract partial class TrainingSuite
     {
         var activist = await _scene.MemberAsync(_scene.Branch, Category.Activist);
         Assert.Equal((32, 56, null), ((await HoursAsync()).Target, (await HoursAsync(Secretary)).Target, (await HoursAsync(activist)).Target));
-        Assert.Equal(Rulebook.TrainingOwn, await Exempt(Secretary, ExemptionGround.Age));
+        Assert.Equal(TrainingRefusals.Own, await Exempt(Secretary, ExemptionGround.Age));
         Assert.Equal(Rulebook.NotFound, await Exempt(Organiser, ExemptionGround.Age));
 
         Assert.Null(await Exempt(_member, ExemptionGround.Illness));
@@ -103,7 +103,7 @@ public abstract partial class TrainingSuite
         await GatherAsync(GatheringType.ThemeDay, 60, (publicity, 60));
         var id = await OpenAsync(Plan());
 
-        Assert.Equal(Rulebook.TrainingMembers, await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member, Organiser.Member])));
+        Assert.Equal(TrainingRefusals.Members, await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member, Organiser.Member])));
         Assert.Null(await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member])));
         Advance(TimeSpan.FromMinutes(1));
         Assert.Null(await branch.Offer(Secretary, node, new OfferClass(NewId, id, [_member.Member])));
@@ -139,16 +139,16 @@ public abstract partial class TrainingSuite
         Advance(TimeSpan.FromHours(3));
 
         var first = (await Dispute()).Result;
-        Assert.Equal(Rulebook.CorrectionRunning, (await Dispute()).Refusal);
+        Assert.Equal(CorrectionRefusals.Running, (await Dispute()).Refusal);
         Assert.DoesNotContain((await Get<MonthLines>().Of(_member.Member, Month.Of(Calendar.DateOf(Now)))).Figures, static it => it.Count is null);
-        Assert.Equal(Rulebook.CorrectionEntered, await Decide(Organiser, first, 3.5));
-        Assert.Equal(Rulebook.CorrectionFigure, await Decide(Secretary, first, 3.3));
-        Assert.Equal(Rulebook.CorrectionFigure, await Decide(Secretary, first, 9_000));
+        Assert.Equal(CorrectionRefusals.Entered, await Decide(Organiser, first, 3.5));
+        Assert.Equal(CorrectionRefusals.Figure, await Decide(Secretary, first, 3.3));
+        Assert.Equal(CorrectionRefusals.Figure, await Decide(Secretary, first, 9_000));
         Assert.Null(await Decide(Secretary, first, 3.5));
         var appeal = (await Dispute()).Result;
-        Assert.Equal(Rulebook.CorrectionAbove, await Decide(Secretary, appeal, 4));
+        Assert.Equal(RightRefusals.CorrectionAbove, await Decide(Secretary, appeal, 4));
         Assert.Null(await Decide(_scene.Editor(_scene.Centre), appeal, 4));
-        Assert.Equal((4, Rulebook.CorrectionFinal), ((await HoursAsync()).Hours, (await Dispute()).Refusal));
+        Assert.Equal((4, CorrectionRefusals.Final), ((await HoursAsync()).Hours, (await Dispute()).Refusal));
 
         // Later hours add to the corrected figure, which can then be disputed again.
         Advance(TimeSpan.FromDays(1));

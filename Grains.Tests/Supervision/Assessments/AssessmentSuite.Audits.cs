@@ -12,18 +12,18 @@ public abstract partial class AssessmentSuite
     {
         Reach(Today.AddDays(4));
         var wednesday = Today.AddDays(5);
-        Assert.Equal(Rulebook.AuditorInside, await AnnounceAsync(_secretary, wednesday));
-        Assert.Equal(Rulebook.AuditDay, await AnnounceAsync(_neighbour, wednesday.AddDays(-1)));
+        Assert.Equal(AssessmentRefusals.AuditorInside, await AnnounceAsync(_secretary, wednesday));
+        Assert.Equal(AssessmentRefusals.AuditDay, await AnnounceAsync(_neighbour, wednesday.AddDays(-1)));
         await hub.Database.Execute($"insert into membership (member, node, since, until, kind) values ({_neighbour.Member}, {_branch.Id}, 0, {Now.AddMonths(-12).AddHours(1)}, 'Card')");
-        Assert.Equal(Rulebook.AuditorInside, await AnnounceAsync(_neighbour, wednesday));
+        Assert.Equal(AssessmentRefusals.AuditorInside, await AnnounceAsync(_neighbour, wednesday));
         Assert.Equal([_above.Member], (await Get<BranchAuditQueries>().Auditors(_above, (await Get<Oversight>().Node(_branch.Id))!, "", default)).Auditors.Select(static it => it.Member));
 
         hub.Clock.Advance(TimeSpan.FromHours(2));
         Assert.Null(await AnnounceAsync(_neighbour, wednesday));
-        Assert.Equal(Rulebook.AuditRunning, await AnnounceAsync(_neighbour, wednesday));
+        Assert.Equal(AssessmentRefusals.AuditRunning, await AnnounceAsync(_neighbour, wednesday));
         var audit = Assert.Single(await Get<BranchAuditQueries>().AnnouncedTo(_secretary, Now.AddDays(-1), default));
         Assert.Equal(audit.Id, Assert.Single(await DeskAsync(_neighbour, MatterKind.BranchAudit)).Id);
-        Assert.Equal(Rulebook.AuditEarly, await Get<BranchAuditService>().Raise(_neighbour, audit.Id, new RaiseFinding(NewId, true, "太早")));
+        Assert.Equal(AssessmentRefusals.AuditEarly, await Get<BranchAuditService>().Raise(_neighbour, audit.Id, new RaiseFinding(NewId, true, "太早")));
 
         async Task<Refusal?> AnnounceAsync(Actor auditor, DateOnly day) =>
             (await Get<BranchAuditService>().Announce(_above, _branch.Id, new AnnounceAudit(NewId, auditor.Member, day))).Refusal;
@@ -35,16 +35,16 @@ public abstract partial class AssessmentSuite
         var finding = await FindingAsync(major: false);
         Assert.Equal(EndOf(Today.AddDays(14)), Assert.Single(await DeskAsync(_secretary, MatterKind.Finding)).Due);
         await TakeAsync(finding, (_secretary, Plan), (_neighbour, Return), (_secretary, Plan));
-        Assert.Equal(Rulebook.FindingOwn, await StepAsync(finding, _secretary, Agree));
+        Assert.Equal(AssessmentRefusals.FindingOwn, await StepAsync(finding, _secretary, Agree));
         await TakeAsync(finding, (_neighbour, Agree));
-        Assert.Equal(Rulebook.FindingStage, await StepAsync(finding, _neighbour, Pass));
+        Assert.Equal(AssessmentRefusals.FindingStage, await StepAsync(finding, _neighbour, Pass));
 
         // The agreed day passes without a word from the branch.
         var agreed = Today.AddDays(14);
         Reach(agreed.AddDays(1));
         Assert.Empty(await DeskAsync(_secretary, MatterKind.Finding));
         Assert.Equal(EndOf(agreed.AddDays(28)), Assert.Single(await DeskAsync(_neighbour, MatterKind.Finding)).Due);
-        Assert.Equal((Rulebook.FindingOwn, Rulebook.FindingParty), (await StepAsync(finding, _secretary, Pass), await StepAsync(finding, _above, Pass)));
+        Assert.Equal((AssessmentRefusals.FindingOwn, AssessmentRefusals.FindingParty), (await StepAsync(finding, _secretary, Pass), await StepAsync(finding, _above, Pass)));
         await TakeAsync(finding, (_neighbour, Pass));
         Assert.Equal(FindingState.Closed, (await ReadAsync(finding)).State);
         Assert.Empty(await DeskAsync(_neighbour, MatterKind.Finding));
@@ -59,7 +59,7 @@ public abstract partial class AssessmentSuite
         var view = Assert.Single((await Get<BranchAuditQueries>().Read(officer, (await ReadAsync(finding)).Audit))!.Findings);
         Assert.Equal((false, 0), (view.IsMine, view.Steps.Length));
         Assert.Empty(await DeskAsync(officer, MatterKind.Finding));
-        Assert.Equal((Rulebook.FindingParty, Rulebook.FindingOwn), (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw)));
+        Assert.Equal((AssessmentRefusals.FindingParty, AssessmentRefusals.FindingOwn), (await StepAsync(finding, officer, Plan), await StepAsync(finding, officer, Withdraw)));
 
         await hub.Database.Execute($"update office set ended_at = {Now} where node = {_branch.Id}");
         Assert.Single(await DeskAsync(officer, MatterKind.Finding));
@@ -81,7 +81,7 @@ public abstract partial class AssessmentSuite
 
         var other = await FindingAsync(major: true);
         Reach(Today.AddDays(8));
-        Assert.Equal((Rulebook.FindingDispute, Rulebook.FindingDispute), (await StepAsync(finding, _secretary, Dispute), await StepAsync(other, _secretary, Dispute)));
+        Assert.Equal((AssessmentRefusals.FindingDispute, AssessmentRefusals.FindingDispute), (await StepAsync(finding, _secretary, Dispute), await StepAsync(other, _secretary, Dispute)));
     }
 
     [Fact]
@@ -92,10 +92,10 @@ public abstract partial class AssessmentSuite
         var (minor, major) = (await FindingAsync(major: false), await FindingAsync(major: true));
         await TakeAsync(minor, [.. round, .. round]);
         await TakeAsync(major, round);
-        Assert.Equal((Rulebook.StarLoss, Rulebook.FindingStage), (await StepAsync(minor, _above, TakeStar), await StepAsync(major, _above, TakeStar)));
+        Assert.Equal((AssessmentRefusals.StarLoss, AssessmentRefusals.FindingStage), (await StepAsync(minor, _above, TakeStar), await StepAsync(major, _above, TakeStar)));
 
         await TakeAsync(major, [.. round, (_above, TakeStar), .. round]);
-        Assert.Equal((4, Rulebook.StarLoss), (await StarsAsync(), await StepAsync(major, _above, TakeStar)));
+        Assert.Equal((4, AssessmentRefusals.StarLoss), (await StarsAsync(), await StepAsync(major, _above, TakeStar)));
         Assert.Null(await ConfirmAsync());
         Assert.Equal(4, await StarsAsync());
 

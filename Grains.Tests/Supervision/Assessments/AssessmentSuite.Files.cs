@@ -41,11 +41,11 @@ public abstract partial class AssessmentSuite
         var words = new WriteDebrief(NewId, Today.Year, DebriefPart.Problems, "夜班党员到会少");
         Reach(new DateOnly(Today.Year, 11, 30));
         Assert.Null((await FileAsync(_secretary, _secretary))!.Debrief);
-        Assert.Equal(Rulebook.DebriefEarly, await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words));
+        Assert.Equal(SecretaryFileRefusals.DebriefEarly, await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words));
 
         Reach(Today.AddDays(1));
         Assert.Equal("debrief", Assert.Single(await DeskAsync(_secretary, MatterKind.SecretaryFile)).Variant);
-        Assert.Equal(Rulebook.FileOwnOnly, await Get<SecretaryFileService>().Write(_above, _secretary.Member, words));
+        Assert.Equal(SecretaryFileRefusals.FileOwnOnly, await Get<SecretaryFileService>().Write(_above, _secretary.Member, words));
         Assert.Null(await Get<SecretaryFileService>().Write(_secretary, _secretary.Member, words));
         Assert.Equal(["", words.Text!, ""], (await FileAsync(_above, _secretary))!.Debrief!.Select(static it => it.Text));
         Assert.Empty(await DeskAsync(_secretary, MatterKind.SecretaryFile));
@@ -57,19 +57,19 @@ public abstract partial class AssessmentSuite
     public async Task Up_to_5_goals_are_agreed_in_January_and_marked_in_December_with_a_reason_and_a_reply(Role role)
     {
         var (goals, holder, year) = (Get<Goals>(), role == Role.Secretary ? _secretary : await HolderAsync(_branch, role), Today.Year + 1);
-        Assert.Equal(Rulebook.GoalTime, await ProposeAsync(Today.Year));
+        Assert.Equal(SecretaryFileRefusals.GoalTime, await ProposeAsync(Today.Year));
         Reach(new DateOnly(year, 1, 31));
         Assert.Equal("propose", Assert.Single(await DeskAsync(holder, MatterKind.SecretaryFile)).Variant);
-        Assert.Equal([Rulebook.GoalsMost], (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>());
+        Assert.Equal([SecretaryFileRefusals.GoalsMost], (await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => ProposeAsync(year)))).OfType<Refusal>());
         Assert.Contains(await DeskAsync(_above, MatterKind.SecretaryFile), static it => it.Variant == "agree");
-        Assert.Equal(Rulebook.GoalParty, await StepAsync(holder, GoalStep.Agree));
+        Assert.Equal(SecretaryFileRefusals.GoalParty, await StepAsync(holder, GoalStep.Agree));
         Assert.Null(await StepAsync(_above, GoalStep.Agree));
         await ThemeDayAsync();
 
         Reach(new DateOnly(year, 11, 30));
-        Assert.Equal(Rulebook.GoalTime, await StepAsync(_above, GoalStep.Mark));
+        Assert.Equal(SecretaryFileRefusals.GoalTime, await StepAsync(_above, GoalStep.Mark));
         Reach(Today.AddDays(1));
-        Assert.Equal((Rulebook.GoalParty, Rulebook.AssessmentText), (await StepAsync(holder, GoalStep.Mark), await StepAsync(_above, GoalStep.Mark, "")));
+        Assert.Equal((SecretaryFileRefusals.GoalParty, AssessmentRefusals.Text), (await StepAsync(holder, GoalStep.Mark), await StepAsync(_above, GoalStep.Mark, "")));
         Assert.Null(await StepAsync(_above, GoalStep.Mark) ?? await StepAsync(holder, GoalStep.Reply, "明年补上"));
         var goal = (await FileAsync(holder, holder))!.Goals[0];
         Assert.Equal((GoalMark.Partly, "只讲了一次", "明年补上", 1), (goal.Mark, goal.Reason, goal.Reply, goal.Evidence.Count));
@@ -87,7 +87,7 @@ public abstract partial class AssessmentSuite
         Assert.Null(await files.Object(_secretary, _secretary.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
         Assert.Equal(EndOf(Today.AddDays(7)), Assert.Single(await DeskAsync(_above, MatterKind.SecretaryFile)).Due);
         var id = Assert.Single((await FileAsync(_above, _secretary))!.Objections).Id;
-        Assert.Equal(Rulebook.SuperiorOnly, await files.Answer(_secretary, id, new AnswerObjection(NewId, "无误")));
+        Assert.Equal(RightRefusals.SuperiorOnly, await files.Answer(_secretary, id, new AnswerObjection(NewId, "无误")));
         Assert.Null(await files.Answer(_above, id, new AnswerObjection(NewId, "已补记")));
         Assert.Equal("已补记", Assert.Single((await FileAsync(_secretary, _secretary))!.Objections).Answer);
         Assert.Empty(await DeskAsync(_above, MatterKind.SecretaryFile));
@@ -96,7 +96,7 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task The_roots_secretary_cannot_object_because_nobody_above_could_answer()
     {
-        Assert.Equal(Rulebook.ObjectionAtRoot, await Get<SecretaryFileService>().Object(_top, _top.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
+        Assert.Equal(SecretaryFileRefusals.ObjectionAtRoot, await Get<SecretaryFileService>().Object(_top, _top.Member, new ObjectToFile(NewId, Today.Year, FileFigure.Visits, "少了一次")));
         Assert.Empty((await FileAsync(_top, _top))!.Objections);
     }
 

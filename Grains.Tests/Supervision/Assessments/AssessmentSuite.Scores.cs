@@ -28,7 +28,7 @@ public abstract partial class AssessmentSuite
 
         await hub.Database.Execute($"update duty set state = 'Done' where node = {_branch.Id}");
         Assert.Equal(710, (await ScoresAsync(_branch, _secretary)).Own!.Score.Tenths);
-        Assert.Equal((Rulebook.AssessmentConfirmed, Rulebook.AssessmentConfirmed), (await ConfirmAsync(), await JudgeAsync("产业有特色", 90, version: 1)));
+        Assert.Equal((AssessmentRefusals.Confirmed, AssessmentRefusals.Confirmed), (await ConfirmAsync(), await JudgeAsync("产业有特色", 90, version: 1)));
         Assert.Null(await Get<AssessmentService>().Decline(_above, _branch.Id, new DeclineAudit(NewId)));
         Assert.Empty(await DeskAsync(_above, MatterKind.AuditProposal));
     }
@@ -46,15 +46,15 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task Only_the_level_above_judges_it_names_the_fact_and_of_two_at_once_the_first_counts()
     {
-        Assert.Equal(Rulebook.SuperiorOnly, await JudgeAsync("产业有特色", 90, by: _secretary));
+        Assert.Equal(RightRefusals.SuperiorOnly, await JudgeAsync("产业有特色", 90, by: _secretary));
         Assert.Equal(Rulebook.NotFound, await JudgeAsync("产业有特色", 90, by: _neighbour));
         Assert.Equal(Rulebook.Invalid, await JudgeAsync("运转有机制", 90));
-        Assert.Equal(Rulebook.JudgementScore, await JudgeAsync("产业有特色", 101));
-        Assert.Equal(Rulebook.AssessmentText, await JudgeAsync("产业有特色", 90, fact: " "));
+        Assert.Equal(AssessmentRefusals.JudgementScore, await JudgeAsync("产业有特色", 101));
+        Assert.Equal(AssessmentRefusals.Text, await JudgeAsync("产业有特色", 90, fact: " "));
         Assert.Null(await Get<AssessmentQueries>().Read(_neighbour, _branch.Id, Last, 0));
 
         var both = await Task.WhenAll(JudgeAsync("产业有特色", 90), JudgeAsync("产业有特色", 50, by: _top));
-        Assert.Equal([Rulebook.AssessmentSecond], both.OfType<Refusal>());
+        Assert.Equal([AssessmentRefusals.Second], both.OfType<Refusal>());
         Assert.Equal(both[0] is null ? 900 : 500, (await ScoresAsync(_branch, _secretary)).Own!.Score.Criteria[0].Tenths);
     }
 
@@ -64,8 +64,8 @@ public abstract partial class AssessmentSuite
         var (schemes, running) = (Get<Schemes>(), Last.Next);
         var version = (await schemes.Read(_top, Schemes.Territorial))!.Versions[0].Version;
         var climate = new SetScheme(NewId, version, [new("网络风气", 100, ["flagsInTime"])], [50, 60, 70, 80], null, "县委 3 号文");
-        Assert.Equal(Rulebook.PolicyOnly, await schemes.Set(_above, Schemes.Territorial, climate));
-        Assert.Equal(Rulebook.SchemeWeights, await schemes.Set(_top, Schemes.Territorial, climate with { Criteria = [new("网络风气", 99, ["flagsInTime"])] }));
+        Assert.Equal(RightRefusals.PolicyOnly, await schemes.Set(_above, Schemes.Territorial, climate));
+        Assert.Equal(AssessmentRefusals.SchemeWeights, await schemes.Set(_top, Schemes.Territorial, climate with { Criteria = [new("网络风气", 99, ["flagsInTime"])] }));
         Assert.Null(await schemes.Set(_top, Schemes.Territorial, climate));
         Assert.Equal((6, 1), ((await schemes.Of(Schemes.Territorial, running))!.Criteria.Length, (await schemes.Of(Schemes.Territorial, running.Next))!.Criteria.Length));
 
@@ -96,7 +96,7 @@ public abstract partial class AssessmentSuite
         var officer = await HolderAsync(industry);
         await hub.Database.Execute($"update node set sector_parent = {industry.Id} where id = {_branch.Id}");
         var criteria = new SetScheme(NewId, 0, [new("班子", 60, ["postsFilled"]), new("行风", 40, [])], null, [_branch.Id, _beside.Id], "行业 1 号文");
-        Assert.Equal(Rulebook.SchemeNamed, await Get<Schemes>().Set(officer, industry.Id, criteria));
+        Assert.Equal(AssessmentRefusals.SchemeNamed, await Get<Schemes>().Set(officer, industry.Id, criteria));
         Assert.Null(await Get<Schemes>().Set(officer, industry.Id, criteria with { Nodes = [_branch.Id] }));
         Assert.Null(await Get<AssessmentService>().Judge(officer, _branch.Id, new JudgeCriterion(NewId, Last.Next.Id, "行风", 0, 50, "投诉两起", industry.Id)));
 
@@ -110,18 +110,18 @@ public abstract partial class AssessmentSuite
     [Fact]
     public async Task A_demonstration_unit_has_60_in_all_six_no_major_finding_and_outside_its_enterprise_a_programme()
     {
-        Assert.Equal(Rulebook.DemonstrationCriteria, await AwardAsync("浙示 3 号"));
+        Assert.Equal(CoverageRefusals.DemonstrationCriteria, await AwardAsync("浙示 3 号"));
         await Merit.ConfirmAsync(hub.Database, _branch.Id, _above.Member, "2020-H1", 100, 100, 100, 100, 100, 59);
-        Assert.Equal(Rulebook.DemonstrationCriteria, await AwardAsync("浙示 3 号"));
+        Assert.Equal(CoverageRefusals.DemonstrationCriteria, await AwardAsync("浙示 3 号"));
         await Merit.ConfirmAsync(hub.Database, _branch.Id, _above.Member, "2020-H2");
         var finding = await FindingAsync(major: true);
-        Assert.Equal(Rulebook.DemonstrationFinding, await AwardAsync("浙示 3 号"));
+        Assert.Equal(CoverageRefusals.DemonstrationFinding, await AwardAsync("浙示 3 号"));
         await TakeAsync(finding, (_secretary, FindingStep.Dispute), (_above, FindingStep.Withdraw));
 
         await hub.Database.Execute($"""
             insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at) values ({NewId}, '远山', '', '', 1, 'Active', {_committee.Id}, 'Own', 0)
             """);
-        Assert.Equal(Rulebook.DemonstrationProgramme, await AwardAsync(null, _top));
+        Assert.Equal(CoverageRefusals.DemonstrationProgramme, await AwardAsync(null, _top));
         Assert.Null(await AwardAsync(null));
 
         Task<Refusal?> AwardAsync(string? programme, Actor? by = null) =>

@@ -69,8 +69,8 @@ public abstract partial class AssessmentSuite
         var book = await BookAsync(Measure("建活动室"));
         var it = Assert.Single(await MeasuresAsync(book, _secretary));
         var later = Today.AddDays(40);
-        Assert.Equal((Rulebook.IssuerOnly, Rulebook.IssuerOnly), (await StepAsync(it, _secretary, MeasureStep.Move, later), await StepAsync(it, _top, MeasureStep.Move, later)));
-        Assert.Equal(Rulebook.DeadlinePast, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(-1)));
+        Assert.Equal((TaskRefusals.IssuerOnly, TaskRefusals.IssuerOnly), (await StepAsync(it, _secretary, MeasureStep.Move, later), await StepAsync(it, _top, MeasureStep.Move, later)));
+        Assert.Equal(TaskRefusals.DeadlinePast, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(-1)));
         Assert.Null(await StepAsync(it, _above, MeasureStep.Move, later));
         var moved = Assert.Single(await MeasuresAsync(book, _secretary));
         Assert.Equal((later, it.Deadline), (moved.Deadline, Assert.Single(moved.History).Day));
@@ -85,7 +85,7 @@ public abstract partial class AssessmentSuite
         Assert.Null(await StepAsync(Assert.Single(await MeasuresAsync(book, next)), next, MeasureStep.HandIn));
 
         var it = Assert.Single(await MeasuresAsync(book, next));
-        Assert.Equal((0, Rulebook.TaskOwnAccount), (it.Share, await StepAsync(it, next, MeasureStep.Accept)));
+        Assert.Equal((0, TaskRefusals.OwnAccount), (it.Share, await StepAsync(it, next, MeasureStep.Accept)));
         Assert.Equal("account", Assert.Single(await DeskAsync(_above, MatterKind.Task)).Variant);
         Assert.Null(await StepAsync(it, _above, MeasureStep.Accept));
         Assert.Equal(1_000, (await Get<TaskQueries>().Read(_above, book))!.Progress.Tenths);
@@ -98,7 +98,7 @@ public abstract partial class AssessmentSuite
         await ThemeDayAsync();
         var it = Assert.Single(await MeasuresAsync(book, _above));
         Assert.Equal((MeasureState.Done, MeasureStep.Drop), (it.State, Assert.Single(it.Steps)));
-        Assert.Equal(Rulebook.TaskStage, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(40)));
+        Assert.Equal(TaskRefusals.Stage, await StepAsync(it, _above, MeasureStep.Move, Today.AddDays(40)));
         Assert.Null(await StepAsync(it, _above, MeasureStep.Drop));
         Assert.Equal(new TaskProgress(0, 0, 1, null), (await Get<TaskQueries>().Read(_above, book))!.Progress);
     }

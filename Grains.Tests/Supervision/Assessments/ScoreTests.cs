@@ -1,4 +1,3 @@
-using Grains.Core;
 using Grains.Supervision;
 
 namespace Grains.Tests.Supervision;
@@ -34,7 +33,7 @@ public sealed class ScoreTests
 
     [Fact]
     public void The_sector_line_has_at_most_6_criteria() => Assert.Equal(
-        Rulebook.SchemeTooMany, SchemeRules.Ask([.. Enumerable.Range(0, 7).Select(static nth => new Criterion($"{nth}", nth == 0 ? 40 : 10, ["duties"]))], SchemeRules.SectorMost, static _ => true));
+        AssessmentRefusals.SchemeTooMany, SchemeRules.Ask([.. Enumerable.Range(0, 7).Select(static nth => new Criterion($"{nth}", nth == 0 ? 40 : 10, ["duties"]))], SchemeRules.SectorMost, static _ => true));
 
     [Theory]
     [InlineData(400, 0)]

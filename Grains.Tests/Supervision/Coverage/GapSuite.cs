@@ -81,7 +81,7 @@ public abstract class GapSuite(GrainsOverStorage hub)
 
         Assert.Null(await it.VisitAsync(visited, instructor));
         await PresentAsync(it, head.Id);
-        Assert.Equal(Rulebook.MassFounded, await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today.AddDays(1))));
+        Assert.Equal(EnterpriseRefusals.MassFounded, await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today.AddDays(1))));
         Assert.Null(await masses.Set(it.Secretary, unionised, new(District.Request(), MassKind.Union, it.Today)));
 
         Assert.Equal([bare], (await List(UnitList.B)).Keys);

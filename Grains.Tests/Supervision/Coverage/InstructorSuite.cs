@@ -36,7 +36,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
             Assert.Null(await staffing.Set(it.Secretary, node.Id, new SetWorker(District.Request(), last)));
         }
 
-        Assert.Equal(Rulebook.WorkerPlaced, await staffing.Set(it.Secretary, bare.Id, new SetWorker(District.Request(), last)));
+        Assert.Equal(InstructorRefusals.WorkerPlaced, await staffing.Set(it.Secretary, bare.Id, new SetWorker(District.Request(), last)));
         var places = await staffing.Places(it.Root.Path, hub.Clock.GetUtcNow());
         Assert.Equal(
             [("东园", 2, 2, 1, 0), ("区委", 600, 3, 3, 0), ("西园", 1, 0, 1, 1)],
@@ -64,9 +64,9 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal([.. Enumerable.Repeat("", 10), TieService.Overloaded], answers);
         var policies = it.Get<CoveragePolicies>();
         var asked = new SetCoveragePolicy(District.Request(), 0, 12, Cycle.Quarter, 1, 1, 12, "区委文件");
-        Assert.Equal(Rulebook.PolicyOnly, await policies.Set(instructor, asked));
+        Assert.Equal(RightRefusals.PolicyOnly, await policies.Set(instructor, asked));
         Assert.Null(await policies.Set(it.Secretary, asked));
-        Assert.Equal(Rulebook.CoveragePolicyChanged, await policies.Set(it.Secretary, asked with { RequestId = District.Request() }));
+        Assert.Equal(CoverageRefusals.PolicyChanged, await policies.Set(it.Secretary, asked with { RequestId = District.Request() }));
         Assert.True(await IsOverloaded());
         it.Begin(Cycle.Quarter);
         Assert.False(await IsOverloaded());
@@ -101,7 +101,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal([all[2], all[0]], (await Lines(it, instructor, MatterKind.Visit)).OrderByDescending(id => id == all[2]));
 
         it.Begin(Cycle.Quarter);
-        Assert.Equal(Rulebook.VisitOver, await it.VisitAsync(all[1], instructor, withdraw: first));
+        Assert.Equal(InstructorRefusals.VisitOver, await it.VisitAsync(all[1], instructor, withdraw: first));
         Assert.Equal((0, 3), await it.FigureAsync(CoverageFigures.Visited));
         Assert.Equal((1, 3), await it.FigureAsync(CoverageFigures.Visited, Period.Of(Cycle.Quarter, first)));
     }
@@ -118,7 +118,7 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.Equal([(1, 1)], await Missing());
         await it.TieAsync(large[0], it.Secretary);
         Assert.Equal([(0, 1)], await Missing());
-        Assert.Equal(Rulebook.TieHeld, (await it.TieAsync(large[0], it.Secretary)).Refusal);
+        Assert.Equal(InstructorRefusals.TieHeld, (await it.TieAsync(large[0], it.Secretary)).Refusal);
         await it.TieAsync(social[0], it.Secretary);
         Assert.Empty(await Missing());
         Assert.Equal([new(TieKind.Instructor, 1, 1), new(TieKind.Committee, 1, 2)], TieTally.Counts((await ties.Counts(it.Root.Path)).Counts).OrderBy(static count => count.Kind).ToArray<TieCount>());
@@ -147,12 +147,12 @@ public abstract class InstructorSuite(GrainsOverStorage hub)
         Assert.All(await ties.Handovers(it.Root.Path), static one => Assert.NotNull(one.Tie.PostEndedAt));
         Assert.Empty(await ties.OfferedTo(far));
         Assert.Equal(Rulebook.NotFound, await it.VisitAsync(all[0], await it.ActorAsync(leaving.Member)));
-        Assert.Equal(Rulebook.TieOffer, (await it.TieAsync(all[0], busy, by: busy)).Refusal);
+        Assert.Equal(InstructorRefusals.TieOffer, (await it.TieAsync(all[0], busy, by: busy)).Refusal);
         Assert.Null((await it.TieAsync(all[0], free, by: free)).Refusal);
 
         // Both have one now, and only one of them gets the other.
         var race = await Task.WhenAll(it.TieAsync(all[1], free, by: free), it.TieAsync(all[1], busy, by: busy));
-        Assert.Equal([Rulebook.TieOffer], race.Select(static one => one.Refusal).OfType<Refusal>());
+        Assert.Equal([InstructorRefusals.TieOffer], race.Select(static one => one.Refusal).OfType<Refusal>());
         Assert.Empty(await ties.Handovers(it.Root.Path));
     }
 

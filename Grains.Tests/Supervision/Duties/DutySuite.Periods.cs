@@ -20,7 +20,7 @@ public abstract partial class DutySuite
         await year.Write(RosterPlan.Empty with { Members = [activist] });
         Assert.Equal((NotOwed, Open), (await year.State(DutyIds.Reviews, "2026-H1"), await year.State(DutyIds.Reviews, "2026-H2")));
 
-        Assert.Equal((Rulebook.DutySelf, Rulebook.NotFound), (await Talk(year.Secretary.Member), await Talk(year.Above.Member)));
+        Assert.Equal((DutyRefusals.Self, Rulebook.NotFound), (await Talk(year.Secretary.Member), await Talk(year.Above.Member)));
         Assert.Equal((null, null), (await Talk(year.Members[1].Member), await Talk(year.Members[1].Member)));
         Assert.True(await year.Cell(DutyIds.Talks, "2026") is { State: Open, Have: 2, Needs: 3 });
         Assert.Null(await Talk(year.Members[2].Member) ?? await duties.Review(year.Secretary, branch, new ReviewActivist(People.Request(), activist.Id, "学习认真")));
@@ -29,7 +29,7 @@ public abstract partial class DutySuite
         var talk = Assert.Single(await duties.Talks(year.Members[1].Member));
         Assert.Equal(Rulebook.NotFound, await duties.Deny(year.Members[2], talk.Id, new DenyTalk(People.Request())));
         Assert.Null(await duties.Deny(year.Members[1], talk.Id, new DenyTalk(People.Request())));
-        Assert.Equal((Open, Rulebook.TalkDenied), (await year.State(DutyIds.Talks, "2026"), await Talk(year.Members[1].Member)));
+        Assert.Equal((Open, DutyRefusals.TalkDenied), (await year.State(DutyIds.Talks, "2026"), await Talk(year.Members[1].Member)));
         Assert.Equal(year.Members[1].Member, (await duties.Of(branch, DutyIds.Talks))[0].Member);
 
         Task<Refusal?> Talk(string member) => duties.Talk(year.Secretary, branch, new RecordTalk(People.Request(), member));
@@ -115,7 +115,7 @@ public abstract partial class DutySuite
 
         year.Go("2027-01-14 23:59");
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.DutyMissed));
-        Assert.Equal((null, Rulebook.DutyReasonGiven), (await Explain(year.Secretary), await Explain(year.Above)));
+        Assert.Equal((null, DutyRefusals.ReasonGiven), (await Explain(year.Secretary), await Explain(year.Above)));
         Assert.Null(await year.Line(year.Secretary, MatterKind.DutyMissed));
         Assert.True(await year.Cell(DutyIds.ThemeDay, "2026-12") is { State: Missed, Reason: MissedReason.Busy, ReasonBy: not null });
         await year.Get<DutyBooks>().Settle(vacant.Id);
@@ -134,9 +134,9 @@ public abstract partial class DutySuite
         await year.Hold("2028-01-14 16:00", ThemeDay, year.Members, minutes: 20);
         var asked = new SetDutyPolicy("", 0, new DateOnly(2028, 2, 1), "市委文件", 30, 7, 90, 3, 6, [.. usual.Duties, new("", "志愿服务", "", Cycle.Quarter)]);
 
-        Assert.Equal(Rulebook.PolicyOnly, await Set(year.Secretary, asked));
-        Assert.Equal(Rulebook.DutyPolicyStart, await Set(year.Above, asked with { Since = new DateOnly(2028, 1, 1) }));
-        Assert.Equal((null, Rulebook.DutyPolicyVersion), (await Set(year.Above, asked), await Set(year.Above, asked)));
+        Assert.Equal(RightRefusals.PolicyOnly, await Set(year.Secretary, asked));
+        Assert.Equal(DutyRefusals.PolicyStart, await Set(year.Above, asked with { Since = new DateOnly(2028, 1, 1) }));
+        Assert.Equal((null, DutyRefusals.PolicyVersion), (await Set(year.Above, asked), await Set(year.Above, asked)));
         await year.Hold("2028-02-18 16:00", ThemeDay, year.Members, minutes: 20);
         await year.Hold("2028-04-21 16:00", ThemeDay, year.Members, agenda: ["志愿服务：清理河道"]);
 

@@ -91,7 +91,7 @@ public abstract partial class DutySuite
         Assert.NotNull(await year.Line(year.Secretary, MatterKind.Unseen));
 
         Assert.Equal(Rulebook.NotFound, await Answer(member, UnseenAnswer.Contacted));
-        Assert.Equal((null, Rulebook.UnseenAnswered), (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted)));
+        Assert.Equal((null, UnseenRefusals.Answered), (await Answer(year.Secretary, UnseenAnswer.Contacted), await Answer(year.Above, UnseenAnswer.Contacted)));
         year.Go("2026-04-09 09:59");
         Assert.Null(await year.Line(year.Secretary, MatterKind.Unseen));
         year.Go("2026-04-09 10:01");

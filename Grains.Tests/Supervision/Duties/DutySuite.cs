@@ -70,12 +70,12 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var proof = await year.Get<DutyProofs>().Of(year.Secretary, (await year.Get<GatheringQueries>().One(id))!.Charter);
         Assert.Equal((4, 3), (proof.Duties.Count(static it => it.Proves), proof.Duties.Count(static it => it.Chosen)));
 
-        Assert.Equal(Rulebook.DutiesMost, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
-        Assert.Equal(Rulebook.DutyNotNamed, await year.Sign(id, [DutyIds.Life]));
+        Assert.Equal(DutyRefusals.DutiesMost, await year.Sign(id, [.. proof.Duties.Select(static it => it.Id)]));
+        Assert.Equal(DutyRefusals.NotNamed, await year.Sign(id, [DutyIds.Life]));
         Assert.Null(await year.Sign(id, [DutyIds.ThemeDay, DutyIds.Lesson, DutyIds.Debrief]));
         Assert.Equal((Done, Done, Done, Open), await States());
 
-        Assert.Equal(Rulebook.DutyKind, await year.Sign(id, type: BranchCommittee));
+        Assert.Equal(DutyRefusals.Kind, await year.Sign(id, type: BranchCommittee));
         Assert.Null(await year.Sign(id, [DutyIds.BranchMeeting], BranchMeeting));
         Assert.Equal((Open, Open, Open, Done), await States());
         Assert.Equal(BranchMeeting, (await year.Get<GatheringQueries>().One(id))!.Charter.Type);
@@ -186,7 +186,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         Assert.True((await year.Line(year.Above, MatterKind.DutyMissed))?.Theirs);
 
         year.Go("2026-05-06 15:00");
-        Assert.Equal(Rulebook.LateTime, (await Enter("2026-04-28 23:00")).Refusal);
+        Assert.Equal(VoteRefusals.LateTime, (await Enter("2026-04-28 23:00")).Refusal);
         var id = (await Enter("2026-04-29 10:00")).Result;
         Assert.Null(await year.Sign(id));
         Assert.Equal((Done, 0, 0), (await year.State(DutyIds.ThemeDay, "2026-04"), await Notices(year.Secretary), await Notices(year.Above)));
@@ -197,7 +197,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var corrections = year.Get<CorrectionService>();
         var objection = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), CorrectionField.Attendance, "absent", "我没去", id));
         Assert.Equal(Missed, await year.State(DutyIds.ThemeDay, "2026-04"));
-        Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(year.Secretary, objection.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
+        Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(year.Secretary, objection.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
         Assert.Null((await corrections.Decide(year.Above, objection.Result, new DecideCorrection(People.Request(), Apply: false, "有签到", null))).Refusal);
         Assert.Equal(Done, await year.State(DutyIds.ThemeDay, "2026-04"));
 
@@ -205,7 +205,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         foreach (var (field, about) in new[] { (CorrectionField.Hours, "2026/themeDay"), (CorrectionField.Figure, "2026-04/attended") })
         {
             var dispute = await corrections.File(year.Members[1].Member, new FileCorrection(People.Request(), field, null, "不对", about));
-            Assert.Equal(Rulebook.CorrectionEntered, (await corrections.Decide(year.Secretary, dispute.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
+            Assert.Equal(CorrectionRefusals.Entered, (await corrections.Decide(year.Secretary, dispute.Result, new DecideCorrection(People.Request(), false, "我录的", null))).Refusal);
         }
 
         Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(
@@ -221,7 +221,7 @@ public abstract partial class DutySuite(GrainsOverStorage hub)
         var year = await YearScene.Found(hub, Before);
         year.Go("2026-03-20 18:00");
         var twice = await Task.WhenAll(Enter("14:00"), Enter("14:30"));
-        Assert.Equal([Rulebook.GatheringTwice.After(year.Secretary.Name)], twice.Select(static it => it.Refusal).OfType<Refusal>());
+        Assert.Equal([GatheringRefusals.Twice.After(year.Secretary.Name)], twice.Select(static it => it.Refusal).OfType<Refusal>());
         Assert.Null((await Enter("15:30")).Refusal);
 
         Task<CommandOutcome> Enter(string time) => year.Get<LateEntries>().Enter(year.Secretary, year.Branch.Id, new EnterLate(

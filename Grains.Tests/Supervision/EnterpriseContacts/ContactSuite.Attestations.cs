@@ -20,14 +20,14 @@ public abstract partial class ContactSuite
     public async Task An_attestation_needs_both_consents_is_signed_and_lasts_at_most_90_days()
     {
         var ask = new AskAttestation(Request, _link, null, "杭州银行", "流动资金贷款", 91);
-        Assert.Equal(Rulebook.AttestationFields, await Attestations.Ask(ask));
+        Assert.Equal(AttestationRefusals.Fields, await Attestations.Ask(ask));
         Assert.Null(await Attestations.Ask(ask with { Days = 90 }));
         var waiting = await AttestationAsync();
         Assert.Equal((AttestationState.Waiting, null), (waiting.State, waiting.Link));
         Assert.Single(await DeskAsync<AttestationQueries>(_secretary));
         Assert.Empty(await DeskAsync<AttestationQueries>(Committee));
-        Assert.Equal(Rulebook.AttestationAnswered, await Attestations.Consent(null, waiting.Id, new AttestationStep(Request, _link)));
-        Assert.Equal(Rulebook.AttestationSecretary, await Attestations.Consent(Committee, waiting.Id, new AttestationStep(Request, null)));
+        Assert.Equal(AttestationRefusals.Answered, await Attestations.Consent(null, waiting.Id, new AttestationStep(Request, _link)));
+        Assert.Equal(AttestationRefusals.Secretary, await Attestations.Consent(Committee, waiting.Id, new AttestationStep(Request, null)));
         Assert.Equal(Rulebook.NotFound, await Attestations.Consent(_stranger, waiting.Id, new AttestationStep(Request, null)));
         Assert.Null(await Attestations.Consent(_secretary, waiting.Id, new AttestationStep(Request, null)));
         Assert.Empty(await DeskAsync<AttestationQueries>(_secretary));
@@ -106,7 +106,7 @@ public abstract partial class ContactSuite
         var (id, deputy) = ((await AttestationAsync()).Id, await PersonAsync(_branch, "副书记", Role.Deputy));
         await RevokeLinkAsync();
         _link = await LinkAsync(_enterprise, "新来的");
-        Assert.Equal(Rulebook.AttestationSecretary, await Attestations.Consent(deputy, id, new AttestationStep(Request, null)));
+        Assert.Equal(AttestationRefusals.Secretary, await Attestations.Consent(deputy, id, new AttestationStep(Request, null)));
         Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
         Assert.Null(await Attestations.Consent(deputy, id, new AttestationStep(Request, null)));
         Assert.Equal([AttestationParty.Contact], (await AttestationAsync()).Missing);

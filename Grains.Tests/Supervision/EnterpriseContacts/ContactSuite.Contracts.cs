@@ -25,17 +25,17 @@ public abstract partial class ContactSuite
         Assert.Equal((false, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
         Assert.Equal(filing.DueAt, Assert.Single(await DeskAsync<ContractService>(Committee)).Due);
         Assert.Empty(await DeskAsync<ContractService>(_secretary));
-        Assert.Equal((Rulebook.ContractHold, Rulebook.ContractHold), (await Dismiss(Committee), await Withdraw()));
+        Assert.Equal((ContractRefusals.Hold, ContractRefusals.Hold), (await Dismiss(Committee), await Withdraw()));
 
         // No clock decides about a post.
         hub.Clock.Advance(TimeSpan.FromDays(30));
-        Assert.Equal(Rulebook.ContractHold, await Dismiss(Committee));
+        Assert.Equal(ContractRefusals.Hold, await Dismiss(Committee));
 
-        Assert.Equal(Rulebook.ContractOwn, await Filings.Answer(_secretary, filing.Id, new AnswerContract(Request, false, null)));
+        Assert.Equal(ContractRefusals.Own, await Filings.Answer(_secretary, filing.Id, new AnswerContract(Request, false, null)));
         Assert.Equal(Rulebook.NotFound, await Filings.Answer(_stranger, filing.Id, new AnswerContract(Request, false, null)));
-        Assert.Equal(Rulebook.ContractAnswer, await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, true, " ")));
+        Assert.Equal(ContractRefusals.Answer, await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, true, " ")));
         Assert.Null(await Filings.Answer(Committee, filing.Id, new AnswerContract(Request, false, null)));
-        Assert.Equal(Rulebook.ContractAnswered, await Filings.Answer(_head, filing.Id, new AnswerContract(Request, true, "不同意")));
+        Assert.Equal(ContractRefusals.Answered, await Filings.Answer(_head, filing.Id, new AnswerContract(Request, true, "不同意")));
         Assert.Equal(Committee.Name, Assert.Single(await Filings.Of(_head, 0)).AnsweredBy);
         Assert.Empty(await DeskAsync<ContractService>(Committee));
         Assert.Equal((null, null), (await Dismiss(Committee), await Withdraw()));
@@ -47,7 +47,7 @@ public abstract partial class ContactSuite
         var (transfers, id, deputy) = (Get<TransferService>(), Ids.New("t-"), await PersonAsync(_branch, "副书记", Role.Deputy));
         Assert.Null(await transfers.Begin(_secretary, new BeginTransfer(Request, id, _stranger.Node, "", TransferReason.Work, "", true)));
         Assert.Null(await FileAsync());
-        Assert.Equal(Rulebook.ContractHold, await transfers.Do(deputy, id, new AdvanceTransfer(Request, TransferState.Submitted, null, null)));
+        Assert.Equal(ContractRefusals.Hold, await transfers.Do(deputy, id, new AdvanceTransfer(Request, TransferState.Submitted, null, null)));
 
         Assert.Null(await Get<OfficeService>().End(Committee, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, "违纪", OtherCause: true)));
         Assert.Equal(Committee.Member, await hub.Database.First<string>($"select actor from audit where action = {ContractActions.OtherCause} and subject = {_secretary.Member}"));
@@ -57,9 +57,9 @@ public abstract partial class ContactSuite
     public async Task A_change_filed_late_is_marked_and_the_same_clock_runs()
     {
         var own = new FileOwnContract(Request, new ContractChange(ContractKind.Change, Today.AddDays(-3), "调岗"));
-        Assert.Equal(Rulebook.ContractSecretary, await Filings.File(Committee, own));
+        Assert.Equal(ContractRefusals.Secretary, await Filings.File(Committee, own));
         var twice = await Task.WhenAll(Filings.File(_secretary, own), Filings.File(_secretary, own with { RequestId = Request }));
-        Assert.Equal([Rulebook.ContractFiled], twice.OfType<Refusal>());
+        Assert.Equal([ContractRefusals.Filed], twice.OfType<Refusal>());
         var filing = Assert.Single(await Filings.Of(Committee, 0)).Filing;
         Assert.Equal((true, Get<WorkingDays>().EndOf(filing.At, 10)), (filing.Late, filing.DueAt));
 
@@ -122,7 +122,7 @@ public abstract partial class ContactSuite
         var policies = Get<ContactPolicies>();
         async Task<Refusal?> Set(Actor by, int days, DateOnly since) =>
             await policies.Set(by, new SetContactPolicy(Request, (await policies.Versions())[0].Version, 60, days, "提速", "区委 12 号文", since));
-        Assert.Equal(Rulebook.PolicyOnly, await Set(Committee, 5, Today));
+        Assert.Equal(RightRefusals.PolicyOnly, await Set(Committee, 5, Today));
         Assert.Null(await Set(_head, 5, Today.AddDays(2)));
         Assert.Null(await FileAsync());
         hub.Clock.Advance(TimeSpan.FromDays(2));

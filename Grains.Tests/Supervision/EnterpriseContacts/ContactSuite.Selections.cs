@@ -23,8 +23,8 @@ public abstract partial class ContactSuite
     {
         QuizQuestion[] questions = [.. Enumerable.Range(0, 5).Select(static nth => new QuizQuestion($"q-{nth}", $"第 {nth} 题", ["对", "错"], 0, "党章"))];
         var open = new OpenSelection(Request, _enterprise, "专职书记", "负责党建", Today.AddDays(9), questions);
-        Assert.Equal(Rulebook.SelectionDays, (await Selections.Open(Committee, open)).Refusal);
-        Assert.Equal(Rulebook.SuperiorOnly, (await Selections.Open(_secretary, open)).Refusal);
+        Assert.Equal(SelectionRefusals.Days, (await Selections.Open(Committee, open)).Refusal);
+        Assert.Equal(RightRefusals.SuperiorOnly, (await Selections.Open(_secretary, open)).Refusal);
         Assert.Equal(Rulebook.NotFound, (await Selections.Open(_stranger, open)).Refusal);
         await OpenAsync(questions);
         Assert.Contains(await Seen.Posts(0), it => it.Id == _selection && it.ClosesAt >= it.At.AddDays(10));
@@ -32,17 +32,17 @@ public abstract partial class ContactSuite
         var (passes, fails) = (await ApplyAsync("甲"), await ApplyAsync("乙"));
         Task<Refusal?> HandIn(ByLink who, params int[] answers) => Candidates.Take(null, new TakeCandidateStep(Request, who.Link, null, CandidateStep.HandIn, answers, null, null));
         Assert.Empty((await Seen.Own(passes))!.Questions);
-        Assert.Equal(Rulebook.SelectionStep, await HandIn(passes, 0, 0, 0, 0, 0));
+        Assert.Equal(SelectionRefusals.Step, await HandIn(passes, 0, 0, 0, 0, 0));
 
         hub.Clock.Advance(TimeSpan.FromDays(11));
         Assert.DoesNotContain(await Seen.Posts(0), it => it.Id == _selection);
-        Assert.Equal(Rulebook.SelectionClosed, await Candidates.Apply(_stranger, _selection, new EnterSelection(Request, null, null, null, null, "想来")));
-        Assert.Equal(Rulebook.SelectionAnswers, await HandIn(passes, 0));
+        Assert.Equal(SelectionRefusals.Closed, await Candidates.Apply(_stranger, _selection, new EnterSelection(Request, null, null, null, null, "想来")));
+        Assert.Equal(SelectionRefusals.Answers, await HandIn(passes, 0));
         Assert.All(await Task.WhenAll(HandIn(passes, 0, 0, 0, 1, 1), HandIn(fails, 0, 0, 1, 1, 1)), Assert.Null);
-        Assert.Equal(Rulebook.SelectionStep, await HandIn(fails, 0, 0, 0, 0, 0));
+        Assert.Equal(SelectionRefusals.Step, await HandIn(fails, 0, 0, 0, 0, 0));
         Assert.Equal((CandidateStage.Examination, "60"), await StandsAsync(passes));
         Assert.Equal((CandidateStage.Failed, "40"), await StandsAsync(fails));
-        Assert.Equal(Rulebook.SelectionStep, await ExamineAsync(_first, fails, 90));
+        Assert.Equal(SelectionRefusals.Step, await ExamineAsync(_first, fails, 90));
     }
 
     [Fact]
@@ -52,15 +52,15 @@ public abstract partial class ContactSuite
         var (near, far) = (await PassAsync("甲"), await PassAsync("乙"));
         async Task<string> SeenBy(Actor reader, string name) =>
             string.Join(' ', (await Seen.Desk(reader, _selection))!.Candidates.Single(it => it.Name == name).Scores.Select(static it => it.Score));
-        Assert.Equal(Rulebook.SelectionExaminer, await Selections.Name(Committee, _selection, new NameExaminer(Request, ScorePart.Third, _first.Member)));
+        Assert.Equal(SelectionRefusals.Examiner, await Selections.Name(Committee, _selection, new NameExaminer(Request, ScorePart.Third, _first.Member)));
         Assert.Equal(Rulebook.NotFound, await ExamineAsync(_head, near, 70));
-        Assert.Equal(Rulebook.SelectionScore, await ExamineAsync(_first, near, 101));
+        Assert.Equal(SelectionRefusals.Score, await ExamineAsync(_first, near, 101));
 
         Assert.Null(await ExamineAsync(_first, near, 70));
         Assert.Equal(("75 70", "75", "75"), (await SeenBy(_first, "甲"), await SeenBy(_second, "甲"), await SeenBy(Committee, "甲")));
         Assert.Equal((CandidateStage.Examination, "75"), await StandsAsync(near));
         Assert.Null(await ExamineAsync(_second, near, 90));
-        Assert.Equal(Rulebook.SelectionStep, await ExamineAsync(_first, near, 90));
+        Assert.Equal(SelectionRefusals.Step, await ExamineAsync(_first, near, 90));
         Assert.Equal((CandidateStage.Decision, "75 70 90"), await StandsAsync(near));
 
         Assert.All(await Task.WhenAll(ExamineAsync(_first, far, 70), ExamineAsync(_second, far, 91)), Assert.Null);
@@ -82,10 +82,10 @@ public abstract partial class ContactSuite
         var id = await IdAsync(chosen);
         var end = new EndSelection(Request, "感谢参加", id, SelectionResult.Appointment, 3);
         Assert.Null(await Selections.Decide(Committee, _selection, new DecideCandidate(Request, id, true)));
-        Assert.Equal(Rulebook.SelectionPublic, await Selections.End(Committee, _selection, end));
+        Assert.Equal(SelectionRefusals.Public, await Selections.End(Committee, _selection, end));
         hub.Clock.Advance(TimeSpan.FromDays(11));
         Assert.Equal(MatterKind.Selection, Assert.Single(await DeskAsync<SelectionQueries>(Committee)).Kind);
-        Assert.Equal(Rulebook.SelectionYeses, await Selections.End(Committee, _selection, end));
+        Assert.Equal(SelectionRefusals.Yeses, await Selections.End(Committee, _selection, end));
         Assert.Equal(Rulebook.NotFound, await Selections.Choose(new ChooseCandidate(Request, await LinkAsync(await EnterpriseAsync(_branch, UnitCover.Own)), id, true)));
         Assert.Null(await Selections.Choose(new ChooseCandidate(Request, _link, id, true)));
         Assert.Null(await Selections.End(Committee, _selection, end));
@@ -94,8 +94,8 @@ public abstract partial class ContactSuite
 
         // The post's own rules hold: the person is on the roster, and the post is free.
         var member = await PersonAsync(_branch, "甲");
-        Assert.Equal(Rulebook.SelectionRoster, await Selections.Install(Committee, _selection, new InstallChosen(Request, (await PersonAsync(_branch, "丙")).Member)));
-        Assert.Equal(Rulebook.OfficeSecretary, await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member)));
+        Assert.Equal(SelectionRefusals.Roster, await Selections.Install(Committee, _selection, new InstallChosen(Request, (await PersonAsync(_branch, "丙")).Member)));
+        Assert.Equal(OfficeRefusals.Secretary, await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member)));
         Assert.Null(await Get<OfficeService>().End(_secretary, _branch.Id, new EndOffice(Request, _secretary.Member, Role.Secretary, null)));
         Assert.Null(await Selections.Install(Committee, _selection, new InstallChosen(Request, member.Member)));
         Assert.Equal(member.Member, Assert.Single(await Get<OfficeService>().Running(_branch.Id, hub.Clock.GetUtcNow())).Member);
@@ -136,14 +136,14 @@ public abstract partial class ContactSuite
         var member = await PersonAsync(_branch, "丁");
         var recommend = new EnterSelection(Request, null, member.Member, null, null, "肯干");
         Assert.Equal(Rulebook.NotFound, await Candidates.Recommend(_stranger, _selection, recommend));
-        Assert.Equal(Rulebook.SelectionSelf, await Candidates.Apply(Committee, _selection, recommend with { Member = null }));
+        Assert.Equal(SelectionRefusals.Self, await Candidates.Apply(Committee, _selection, recommend with { Member = null }));
         Assert.Null(await Candidates.Recommend(_secretary, _selection, recommend));
         Assert.Equal([ContactNews.Recommended], await NewsAsync(member));
         var id = Assert.Single((await Seen.Own(member.Member)).Applications).Id;
-        Assert.Equal(Rulebook.SelectionStep, await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
+        Assert.Equal(SelectionRefusals.Step, await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
 
         var agree = new TakeCandidateStep(Request, null, id, CandidateStep.Agree, null, null, null);
-        Assert.Equal(Rulebook.LinkInvalid, await Candidates.Take(_secretary, agree));
+        Assert.Equal(ContactRefusals.LinkInvalid, await Candidates.Take(_secretary, agree));
         Assert.Null(await Candidates.Take(member, agree));
         Assert.Null(await Selections.Mark(Committee, _selection, new GiveScore(Request, id, 60)));
         Assert.Null(await Selections.Examine(_first, _selection, new GiveScore(Request, id, 80)));
@@ -201,7 +201,7 @@ public abstract partial class ContactSuite
         Assert.Equal(Get<WorkingDays>().EndOf(line.Since!.Value, 5), line.Due);
 
         var answer = new AnswerScoreDispute(Request, id, ScorePart.Test, "确实漏了", 69);
-        Assert.Equal(Rulebook.SelectionOwnScore, await Selections.Answer(Committee, _selection, answer));
+        Assert.Equal(SelectionRefusals.OwnScore, await Selections.Answer(Committee, _selection, answer));
         Assert.Null(await Selections.Answer(_head, _selection, answer));
         Assert.Equal((CandidateStage.Examination, "69"), await StandsAsync(link));
         Assert.Equal(new ScoreDispute("漏加了一页", line.Due!.Value, 59, "确实漏了"), (await Seen.Own(link))!.Scores[0].Dispute);
@@ -212,7 +212,7 @@ public abstract partial class ContactSuite
     {
         await OpenAsync();
         var twice = await Task.WhenAll(Apply("13800138000"), Apply("138 0013 8000"));
-        Assert.Equal([Rulebook.SelectionEntered], twice.OfType<Refusal>());
+        Assert.Equal([SelectionRefusals.Entered], twice.OfType<Refusal>());
         Assert.Null(await Apply("13800138001"));
 
         _enterprise = await EnterpriseAsync(_branch, UnitCover.Own);

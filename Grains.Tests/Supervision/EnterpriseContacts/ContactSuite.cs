@@ -49,12 +49,12 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
         Assert.Equal(Rulebook.NotFound, await Contacts.Give(_stranger, other, give));
         Assert.Equal(Rulebook.NotFound, await Contacts.Give(await PersonAsync(_branch, "指导员", Role.Instructor), other, give));
         Assert.Equal(Rulebook.NotFound, await Contacts.Give(await PersonAsync(_branch, "宣传委员", Role.Publicity), other, give));
-        Assert.Equal(Rulebook.ContactYear, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddYears(1) }));
-        Assert.Equal(Rulebook.ContactYear, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddDays(-1) }));
+        Assert.Equal(ContactRefusals.Year, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddYears(1) }));
+        Assert.Equal(ContactRefusals.Year, await Contacts.Give(_secretary, other, give with { LastDay = Today.AddDays(-1) }));
         Assert.Equal(Rulebook.Invalid, await Contacts.Give(_secretary, other, give with { Link = new string('A', 22) }));
 
         Assert.All(await Task.WhenAll(Contacts.Give(_secretary, other, give), Contacts.Give(_secretary, other, give)), Assert.Null);
-        Assert.Equal(Rulebook.ContactThere, await Contacts.Give(Committee, other, give with { RequestId = Request, Link = Ids.New("") }));
+        Assert.Equal(ContactRefusals.There, await Contacts.Give(Committee, other, give with { RequestId = Request, Link = Ids.New("") }));
         Assert.Equal("林书记", Assert.Single((await Contacts.Of(Committee, other))!).GivenBy);
 
         hub.Clock.Advance(TimeSpan.FromDays(363));
@@ -69,7 +69,7 @@ public abstract partial class ContactSuite(GrainsOverStorage hub) : IAsyncLifeti
     {
         await RevokeLinkAsync();
         Assert.Null(await Contacts.Holder(_link));
-        Assert.Equal(Rulebook.LinkInvalid, await FileAsync());
+        Assert.Equal(ContactRefusals.LinkInvalid, await FileAsync());
 
         var next = await LinkAsync(_enterprise);
         Assert.Null((await _tree.DoAsync(new Asked(_enterprise, new EndEnterprise(Request, null, null)))).Refusal);

@@ -12,7 +12,7 @@ public abstract partial class RecordsSuite
     {
         var deadline = Today.AddDays(10);
         await IssueAsync(Monthly with { Deadline = deadline, Questions = [Room] });
-        Assert.Equal(Rulebook.PutOffDays, await PutOffAsync(8));
+        Assert.Equal(WorklistRefusals.PutOffDays, await PutOffAsync(8));
         Assert.Null(await PutOffAsync(7));
         GoTo(Today.AddDays(6));
         Assert.Empty(await LinesAsync(_secretary, MatterKind.Form));
@@ -23,7 +23,7 @@ public abstract partial class RecordsSuite
         Assert.Null(await PutOffAsync(7));
         Assert.Equal(Calendar.At(deadline.AddDays(1), TimeOnly.MinValue), Assert.Single((await Get<DeskService>().Read(_secretary)).PutOff).Until);
         GoTo(deadline.AddDays(1));
-        Assert.Equal(Rulebook.PutOffLate, await PutOffAsync(1));
+        Assert.Equal(WorklistRefusals.PutOffLate, await PutOffAsync(1));
         Assert.Single(await LinesAsync(_secretary, MatterKind.Form));
     }
 

@@ -17,11 +17,11 @@ public abstract partial class RecordsSuite
         AskedQuestion[] six = [.. Enumerable.Range(1, 6).Select(static it => new AskedQuestion($"第{it}项安排合适吗", QuestionKind.YesNo))];
         (IssueForm Form, Refusal? Refusal)[] tried =
         [
-            (Monthly with { Basis = " " }, Rulebook.FormText), (Monthly with { Purpose = new string('用', 501) }, Rulebook.FormText),
-            (Monthly with { Deadline = Today.AddDays(-1) }, Rulebook.FormDeadline), (Monthly with { Figures = [] }, Rulebook.FormEmpty),
-            (Monthly with { Figures = ["score"] }, Rulebook.Invalid), (Monthly with { Questions = six }, Rulebook.FormQuestions), (Monthly with { Questions = six[1..] }, null),
-            (Asking("支部有多少党员？"), Rulebook.FormKnown), (Asking("到会率"), Rulebook.FormKnown), (Asking("本月是否开展主题党日"), Rulebook.FormKnown),
-            (Asking("How many members were present?"), Rulebook.FormKnown), (Asking("请附活动照片"), Rulebook.FormProof), (Asking("Send your study notes"), Rulebook.FormProof),
+            (Monthly with { Basis = " " }, ReportRefusals.FormText), (Monthly with { Purpose = new string('用', 501) }, ReportRefusals.FormText),
+            (Monthly with { Deadline = Today.AddDays(-1) }, ReportRefusals.FormDeadline), (Monthly with { Figures = [] }, ReportRefusals.FormEmpty),
+            (Monthly with { Figures = ["score"] }, Rulebook.Invalid), (Monthly with { Questions = six }, ReportRefusals.FormQuestions), (Monthly with { Questions = six[1..] }, null),
+            (Asking("支部有多少党员？"), ReportRefusals.FormKnown), (Asking("到会率"), ReportRefusals.FormKnown), (Asking("本月是否开展主题党日"), ReportRefusals.FormKnown),
+            (Asking("How many members were present?"), ReportRefusals.FormKnown), (Asking("请附活动照片"), ReportRefusals.FormProof), (Asking("Send your study notes"), ReportRefusals.FormProof),
             (Asking("到会率为什么下降？"), null), (Asking("下季度有多少党员报名献血？"), null),
         ];
         foreach (var (form, refusal) in tried)
@@ -30,7 +30,7 @@ public abstract partial class RecordsSuite
                 (form, refusal?.Rule), (form, (await Get<FormService>().Issue(_people.Above, _people.Root.Id, form)).Refusal?.Rule));
         }
 
-        Assert.Equal(Rulebook.FormIssuer, (await Get<FormService>().Issue(_secretary, _people.Branch.Id, Monthly)).Refusal);
+        Assert.Equal(ReportRefusals.FormIssuer, (await Get<FormService>().Issue(_secretary, _people.Branch.Id, Monthly)).Refusal);
         IssueForm Asking(string text) => Monthly with { Questions = [new AskedQuestion(text, QuestionKind.Text)] };
     }
 
@@ -39,7 +39,7 @@ public abstract partial class RecordsSuite
     {
         var (first, second) = (await IssueAsync(Monthly with { Questions = [Room] }), await IssueAsync(Monthly with { Questions = [Room with { Text = "活动室 够用吗?" }] }));
         Assert.Equal(2, Assert.Single(await LinesAsync(_secretary, MatterKind.Form)).Count);
-        Assert.Equal(Rulebook.ReportAnswer, await SendAsync(first, "perhaps"));
+        Assert.Equal(ReportRefusals.Answer, await SendAsync(first, "perhaps"));
         Assert.Null(await SendAsync(first, "no"));
         Assert.Equal("no", Assert.Single((await ReportAsync(second)).Questions).Answer);
         Assert.Null(await SendAsync(second));
@@ -51,11 +51,11 @@ public abstract partial class RecordsSuite
     {
         var (form, reports) = (await IssueAsync(Monthly with { Figures = ["attendance"] }), Get<ReportService>());
         var asked = new SendReport(People.Request(), null, (await ReportAsync(form)).Stamp);
-        Assert.Equal(Rulebook.ReportOwn, await reports.Send(_people.Above, form, _people.Branch.Id, asked));
-        Assert.Equal(Rulebook.ReportChanged, await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" }));
+        Assert.Equal(ReportRefusals.Own, await reports.Send(_people.Above, form, _people.Branch.Id, asked));
+        Assert.Equal(ReportRefusals.Changed, await reports.Send(_secretary, form, _people.Branch.Id, asked with { Seen = "1/2" }));
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
         Assert.Null(await reports.Send(_secretary, form, _people.Branch.Id, asked));
-        Assert.Equal(Rulebook.ReportSent.After("林岚"), await reports.Send(_people.Officer, form, _people.Branch.Id, asked));
+        Assert.Equal(ReportRefusals.Sent.After("林岚"), await reports.Send(_people.Officer, form, _people.Branch.Id, asked));
         Assert.Equal("林岚", (await reports.Read(_people.Officer, form, _people.Branch.Id))!.SentBy);
     }
 

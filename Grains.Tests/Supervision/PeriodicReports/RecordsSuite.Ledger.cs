@@ -24,19 +24,19 @@ public abstract partial class RecordsSuite
         var line = Assert.Single(await LinesAsync(_secretary, MatterKind.Result));
         Assert.Equal(("分拣提速", Get<WorkingDays>().EndOf(Now, 5)), (line.Title, line.Due));
         var confirm = new DecideResult(People.Request(), ResultState.Confirmed, null);
-        Assert.Equal(Rulebook.ResultSecretary, await results.Decide(_people.Officer, id, confirm));
-        Assert.Equal(Rulebook.ResultReason, await results.Decide(_secretary, id, confirm with { State = ResultState.Returned }));
+        Assert.Equal(ResultRefusals.Secretary, await results.Decide(_people.Officer, id, confirm));
+        Assert.Equal(ResultRefusals.Reason, await results.Decide(_secretary, id, confirm with { State = ResultState.Returned }));
         Assert.Null(await results.Decide(_secretary, id, confirm));
-        Assert.Equal(Rulebook.ResultDecided, await results.Decide(await HolderAsync(_people.Branch, Role.Deputy), id, confirm));
+        Assert.Equal(ResultRefusals.Decided, await results.Decide(await HolderAsync(_people.Branch, Role.Deputy), id, confirm));
         Assert.Empty(await LinesAsync(_secretary, MatterKind.Result));
         Assert.Equal(0, await hub.Database.First<int>($"select (select count(*) from ledger where member = {_people.Member.Member}) + (select count(*) from award_due where member = {_people.Member.Member})"));
 
         Assert.Null(await results.Leave(_people.Member, id));
         Assert.Empty(Assert.Single((await LedgerAsync()).Results).People);
         var entry = new EnterResult(People.Request(), null, "专利", Today, null, null);
-        Assert.Equal(Rulebook.ResultLink, (await results.Enter(_people.Member, entry with { Link = "javascript:alert(1)" })).Refusal);
-        Assert.Equal(Rulebook.ResultPeople, (await results.Enter(_people.Member, entry with { People = [_people.Above.Member] })).Refusal);
-        Assert.Equal(Rulebook.ResultDay, (await results.Enter(_people.Member, entry with { Day = Today.AddDays(1) })).Refusal);
+        Assert.Equal(ResultRefusals.Link, (await results.Enter(_people.Member, entry with { Link = "javascript:alert(1)" })).Refusal);
+        Assert.Equal(ResultRefusals.People, (await results.Enter(_people.Member, entry with { People = [_people.Above.Member] })).Refusal);
+        Assert.Equal(ResultRefusals.Day, (await results.Enter(_people.Member, entry with { Day = Today.AddDays(1) })).Refusal);
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public abstract partial class RecordsSuite
         var id = (await bulletins.Draft(_secretary, _people.Branch.Id, new DraftBulletin(People.Request(), quarter.Id))).Result;
         Assert.Null(await reading.Read(_people.Member, id));
         var words = new WriteBulletin(People.Request(), 1, "本季度党务公开", "感谢赵海峰同志。" + new string('长', 5_000), Publish: true);
-        Assert.Equal(Rulebook.BulletinTitle, await bulletins.Write(_secretary, id, words with { Title = "向赵海峰学习" }));
+        Assert.Equal(BulletinRefusals.Title, await bulletins.Write(_secretary, id, words with { Title = "向赵海峰学习" }));
         Assert.Null(await bulletins.Write(_secretary, id, words));
 
         async Task<string> ReadAsync() => (await reading.Read(_people.Member, id))!.Words.TrimEnd('长');

@@ -59,7 +59,7 @@ public sealed partial class Alarms(
         return commands.Run(
             typed.Length == 0 ? changes
             : Read(way, typed) is { } address ? changes.Must($"insert into operator_address (operator, channel, address) values ({by.Id}, {way}, {address})")
-            : Rulebook.AddressShape,
+            : AddressRefusals.Shape,
             by.Id);
     }
 

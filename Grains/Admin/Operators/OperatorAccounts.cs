@@ -25,14 +25,14 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
 
     /// <param name="hash">Of the code for the first sign-in.</param>
     public Task<Refusal?> Add(string name, Duty[] duties, string hash) => !Name().IsMatch(Plain(name))
-        ? Task.FromResult<Refusal?>(Rulebook.OperatorName)
+        ? Task.FromResult<Refusal?>(OperatorRefusals.Name)
         : Change(OperatorActions.Add, Plain(name), Text(duties), async transaction => await MayHold(transaction, duties) ?? (await transaction.Execute($"""
             insert into operator (id, name, duties, hash, code_until, totp_secret, totp_step)
             values ({Ids.New("op-")}, {Plain(name)}, {Text(duties)}, {hash}, {clock.Now() + AccountLimits.CodeLife}, {Authenticator.NewSecret()}, 0)
             on conflict (name) do update set duties = excluded.duties, hash = excluded.hash, code_until = excluded.code_until, totp_secret = excluded.totp_secret,
                 totp_step = 0
             where operator.duties = ''
-            """) == 0 ? Rulebook.OperatorTaken : null));
+            """) == 0 ? OperatorRefusals.Taken : null));
 
     /// <summary>Replaces the password and the second factor with a new code, and ends the sessions.</summary>
     public Task<Refusal?> Reset(string name, string hash) => Change(OperatorActions.Reset, Plain(name), "", transaction => Update(
@@ -53,7 +53,7 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
         var held = await transaction.Query<string>($"select distinct duties from operator where duties <> ''");
         if (on && !held.Order(StringComparer.Ordinal).SequenceEqual(Enum.GetNames<Duty>().Order(StringComparer.Ordinal)))
         {
-            return Rulebook.OperatorThree;
+            return OperatorRefusals.Three;
         }
 
         await transaction.Execute($"delete from operator_separation");
@@ -66,13 +66,13 @@ public sealed partial class OperatorAccounts(HubDatabase database, TimeProvider 
     private static string Text(Duty[] duties) => string.Join(' ', duties.Distinct().Order());
 
     private static async Task<Refusal?> MayHold(DbTransaction transaction, Duty[] duties) =>
-        duties.Distinct().Count() > 1 && (await transaction.Query<long>($"select since from operator_separation")).Count > 0 ? Rulebook.OperatorThree : null;
+        duties.Distinct().Count() > 1 && (await transaction.Query<long>($"select since from operator_separation")).Count > 0 ? OperatorRefusals.Three : null;
 
     private static async Task<Refusal?> Update(DbTransaction transaction, string name, Sql changes)
     {
         if (await transaction.Query<string>($"update operator set {changes} where name = {Plain(name)} and duties <> '' returning id") is not [var id])
         {
-            return Rulebook.OperatorUnknown;
+            return OperatorRefusals.Unknown;
         }
 
         await transaction.Execute($"delete from operator_session where operator = {id}");

@@ -23,7 +23,7 @@ public sealed class OperatorSessions(HubDatabase database, CommandRunner command
                 .Must($"insert into operator_session (id, operator, opened_at, seen_at) values ({session}, {account.Id}, {now}, {now})")
                 .Audit(isNew ? OperatorActions.Password : OperatorActions.SignIn, account.Name),
             account.Id);
-        return refusal == Rulebook.Overtaken ? Rulebook.OperatorCodeUsed : refusal;
+        return refusal == Rulebook.Overtaken ? OperatorRefusals.CodeUsed : refusal;
     }
 
     /// <summary>Records that somebody had the password but not the second factor: it may have leaked.</summary>

@@ -66,8 +66,8 @@ public sealed partial class DirectoryRuns(
         """);
 
     /// <summary>Asks for a run now. The clock starts it within seconds.</summary>
-    public async Task<Refusal?> Ask(string by) => !options.Value.IsOn ? Rulebook.DirectoryOff
-        : await Commit(new Changes().Must(Waiting(allowed: 0)).Audit(DirectoryActions.Ask, "directory"), by, Rulebook.DirectoryRunning);
+    public async Task<Refusal?> Ask(string by) => !options.Value.IsOn ? DirectoryRefusals.Off
+        : await Commit(new Changes().Must(Waiting(allowed: 0)).Audit(DirectoryActions.Ask, "directory"), by, DirectoryRefusals.Running);
 
     /// <summary>
     /// Accepts or dismisses the latest run if it is doubtful. Accepting starts a new run that allows that many leavers,
@@ -77,12 +77,12 @@ public sealed partial class DirectoryRuns(
     {
         if (await Latest(1) is not [{ State: RunState.Doubtful } run] || run.Id != id)
         {
-            return Rulebook.DirectoryDecided;
+            return DirectoryRefusals.Decided;
         }
 
         var state = accept ? RunState.Accepted : RunState.Dismissed;
         var changes = new Changes().Must($"update directory_run set state = {state} where id = {id} and state = {RunState.Doubtful}");
-        return await Commit((accept ? changes.Must(Waiting(run.Gone)) : changes).Audit(DirectoryActions.Decide, "directory", $"{state} {run.Gone}"), by, Rulebook.DirectoryDecided);
+        return await Commit((accept ? changes.Must(Waiting(run.Gone)) : changes).Audit(DirectoryActions.Decide, "directory", $"{state} {run.Gone}"), by, DirectoryRefusals.Decided);
     }
 
     public Task Wake(IGrainFactory grains, DateTimeOffset now, CancellationToken cancellation)

@@ -72,7 +72,7 @@ public sealed class AppealKind(HubDatabase database, IOrganisationStore organisa
 
         if (appeal.State == DecisionState.Annulled)
         {
-            return Rulebook.AppealAnnulled;
+            return AppealRefusals.Annulled;
         }
 
         var changes = new Changes().Must($"update case_appeal set state = {next} where file = {file.Id}");

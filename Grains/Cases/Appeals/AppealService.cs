@@ -54,7 +54,7 @@ public sealed class AppealService(
     /// <summary>Who would read the appeal as it is written now.</summary>
     public async Task<(Refusal?, CaseReadership?)> Preview(Actor by, FileAppeal asked, CancellationToken cancellation = default) =>
         await Find(by, asked, clock.Now()) is not { } decision ? (Unknown(asked), null)
-        : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership ? (null, readership) : (Rulebook.CaseNoDesk, null);
+        : await cases.Preview(by, (await Plan(by, decision, asked, clock.Now())).Case, cancellation) is { } readership ? (null, readership) : (CaseRefusals.NoDesk, null);
 
     /// <summary>Answers the id of the case. A second appeal against the same decision is the first one.</summary>
     public Task<CommandOutcome> File(Actor by, FileAppeal asked) => commands.RunFor(by.Member, asked.RequestId, $"appeal {asked.Decision}", async now =>
@@ -70,7 +70,7 @@ public sealed class AppealService(
         }
 
         var plan = await Plan(by, it, asked, now);
-        return asked.Decision is null && CaseFile.Clean(asked.Text) is null ? Rulebook.CaseText : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must($"""
+        return asked.Decision is null && CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text : await cases.File(CaseCaller.Of(by), plan.Case, now, file => new Changes().Must($"""
             insert into case_appeal (file, member, decision_key, kind, decision_id, node, at, what, reason, decider, body_name, explainer, state)
             values ({file.Id}, {by.Member}, {asked.Decision}, {it.Kind}, {it.Id}, {it.Node}, {it.At}, {it.What}, {it.Reason}, {it.Decider}, {plan.Body.Name}, {plan.Explainer},
                 {DecisionState.Holds})
@@ -98,16 +98,16 @@ public sealed class AppealService(
         cases.Act(CaseCaller.Of(by), id, asked.RequestId, what, async file =>
             await appeals.Find(id) is not { } appeal ? Rulebook.NotFound
             : (ask(file, appeal) ?? file.Handle()) is { } refusal ? refusal
-            : CaseFile.Clean(asked.Reason) is { } reason ? await take(file, reason) : Rulebook.CaseText);
+            : CaseFile.Clean(asked.Reason) is { } reason ? await take(file, reason) : CaseRefusals.Text);
 
     private static Refusal? AskExtend(CaseFile file, AppealRow appeal) => AskReview(file)
-        ?? (appeal.Kind == DecisionKind.Sanction || file.IsLate || file.Entries.Any(static it => it.Step == CaseStep.Extend) ? Rulebook.AppealExtend : null);
+        ?? (appeal.Kind == DecisionKind.Sanction || file.IsLate || file.Entries.Any(static it => it.Step == CaseStep.Extend) ? AppealRefusals.Extend : null);
 
-    private static Refusal? AskSuspend(CaseFile file, AppealRow appeal) => AskReview(file) ?? (appeal.State == DecisionState.Holds ? null : Rulebook.CaseMovedOn);
+    private static Refusal? AskSuspend(CaseFile file, AppealRow appeal) => AskReview(file) ?? (appeal.State == DecisionState.Holds ? null : CaseRefusals.MovedOn);
 
-    private static Refusal? AskReview(CaseFile file) => file.AskHandle() ?? (file.Row.State == CaseState.Accepted ? null : Rulebook.CaseMovedOn);
+    private static Refusal? AskReview(CaseFile file) => file.AskHandle() ?? (file.Row.State == CaseState.Accepted ? null : CaseRefusals.MovedOn);
 
-    private static Refusal Unknown(FileAppeal asked) => asked.Decision is null ? Rulebook.AppealDecision : Rulebook.NotFound;
+    private static Refusal Unknown(FileAppeal asked) => asked.Decision is null ? AppealRefusals.Decision : Rulebook.NotFound;
 
     private async Task<Decision?> Find(Actor by, FileAppeal asked, DateTimeOffset now) =>
         asked.Decision is { } key ? (await Against(by)).FirstOrDefault(it => it.Key == key)

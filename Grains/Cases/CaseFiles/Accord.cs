@@ -19,12 +19,12 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
     {
         if (CaseFile.Clean(typed) is not { } text)
         {
-            return Rulebook.CaseText;
+            return CaseRefusals.Text;
         }
 
         if (Of(file)?.Version >= VersionsMost)
         {
-            return Rulebook.AccordFull;
+            return CaseRefusals.AccordFull;
         }
 
         file.Note(Proposed, Readers.All, text);
@@ -36,7 +36,7 @@ public sealed record Accord(int Version, string Text, string[] AcceptedBy)
     {
         if (Of(file) is not { } accord || accord.Version != version || accord.AcceptedBy.Contains(file.Me!.Side))
         {
-            return Rulebook.AccordChanged;
+            return CaseRefusals.AccordChanged;
         }
 
         file.Note(Accepted, Readers.All);

@@ -64,7 +64,7 @@ public sealed class CaseDesk(HubDatabase database, CaseStore store, WorkingDays 
         ];
     }
 
-    private static Refusal? SitsAt(Actor actor, string path) => actor.Offices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role)) ? null : Rulebook.OfficerOnly;
+    private static Refusal? SitsAt(Actor actor, string path) => actor.Offices.Any(it => it.Path == path && Rights.CommitteeRoles.Contains(it.Role)) ? null : RightRefusals.OfficerOnly;
 
     /// <summary>One statement for each post and way of coming to it, so that an index gives each in order, however many cases lie there.</summary>
     private async Task<(CaseFile[] Files, string? Next)> Page(Actor officer, bool done, string? after, int count, DateTimeOffset now, CancellationToken cancellation)

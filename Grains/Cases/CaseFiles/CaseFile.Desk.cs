@@ -16,9 +16,9 @@ public sealed partial class CaseFile
         : _lines.At(above).Where(it => (it.Role == Role.Secretary || (above != Row.Node && Terms.Roles.Contains(it.Role))) && MayRead(it));
 
     /// <summary>Null: the caller may act for the desk. Nobody else has the case, or it came up to the caller from the one who does.</summary>
-    public Refusal? AskHandle() => !AtDesk ? Rulebook.CaseDeskOnly
+    public Refusal? AskHandle() => !AtDesk ? CaseRefusals.DeskOnly
         : Handler is not { } other || other.Member == By.Actor!.Member || (IsAbove(By.Actor.Member) && !IsAbove(other.Member)) ? null
-        : Rulebook.CaseTaken;
+        : CaseRefusals.Taken;
 
     /// <summary>What a kind's own step of the desk begins with: the caller takes the running case, and accepts it if nobody has.</summary>
     public Refusal? Handle()
@@ -48,7 +48,7 @@ public sealed partial class CaseFile
     private Refusal? BarNamedIn(string text)
     {
         Row = Row with { Naming = $"{Row.Naming} {Appellation.Naming(text)}" };
-        return DeskAt(Row.Node).Any() || SeatAt(LineAbove(), null) ? null : Rulebook.CaseNoDesk;
+        return DeskAt(Row.Node).Any() || SeatAt(LineAbove(), null) ? null : CaseRefusals.NoDesk;
     }
 
     private bool SeatAt(IEnumerable<string> line, string? officer)

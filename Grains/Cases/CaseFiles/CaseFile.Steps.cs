@@ -34,8 +34,8 @@ public sealed partial class CaseFile
     /// <summary>Null: the caller may take the step now.</summary>
     public Refusal? Ask(CaseStep step) => step switch
     {
-        _ when Terms.Without.Contains(step) => Rulebook.CaseMovedOn,
-        CaseStep.Write => (Me is null ? AskHandle() : Me.Role == PartyRole.Follower ? Rulebook.CaseFilerOnly : null) ?? When(Row.State != CaseState.Closed),
+        _ when Terms.Without.Contains(step) => CaseRefusals.MovedOn,
+        CaseStep.Write => (Me is null ? AskHandle() : Me.Role == PartyRole.Follower ? CaseRefusals.FilerOnly : null) ?? When(Row.State != CaseState.Closed),
         CaseStep.Take => AskHandle() ?? When(Row.IsRunning && Handler?.Member != By.Actor!.Member),
         CaseStep.Release => AskHandle() ?? When(Row.IsRunning && Handler?.Member == By.Actor!.Member),
         CaseStep.Accept or CaseStep.Decline => AskHandle() ?? When(Row.State == CaseState.Filed),
@@ -58,7 +58,7 @@ public sealed partial class CaseFile
 
         if (Clean(asked.Text, needed: asked.Step is CaseStep.Write or CaseStep.Ask or CaseStep.Raise) is not { } text)
         {
-            return Rulebook.CaseText;
+            return CaseRefusals.Text;
         }
 
         if (AtDesk)
@@ -71,13 +71,13 @@ public sealed partial class CaseFile
             CaseStep.Write => Write(text, asked.Readers),
             CaseStep.Take or CaseStep.Release => Done(() => Add(asked.Step)),
             CaseStep.Accept => Done(Accept),
-            CaseStep.Decline => text.Length > 0 && Clean(asked.Responsible, most: NameMost) is { } body ? Done(() => End(CaseEnding.Declined, asked.Step, text, body)) : Rulebook.CaseDecline,
+            CaseStep.Decline => text.Length > 0 && Clean(asked.Responsible, most: NameMost) is { } body ? Done(() => End(CaseEnding.Declined, asked.Step, text, body)) : CaseRefusals.Decline,
             CaseStep.Ask => AskFiler(text, asked.Readers ?? Readers.All),
             CaseStep.Answer => Answer(asked.Answer),
             CaseStep.Withdraw => Done(() => End(CaseEnding.Withdrawn, asked.Step, text)),
             CaseStep.Solved => Done(() => End(CaseEnding.Solved, asked.Step, text)),
             CaseStep.Unsolved => Done(() => Unsolved(text)),
-            _ => Raise(text) ? null : Rulebook.CaseNoDesk,
+            _ => Raise(text) ? null : CaseRefusals.NoDesk,
         };
     }
 
@@ -98,12 +98,12 @@ public sealed partial class CaseFile
     {
         if (readers is null || !Audiences.Contains(readers))
         {
-            return Rulebook.CaseReaders;
+            return CaseRefusals.Readers;
         }
 
         if (_entries.Count(it => it.Step == CaseStep.Write && it.Side == Me?.Side && it.Author == By.Actor?.Member) >= WrittenMost)
         {
-            return Rulebook.CaseFull;
+            return CaseRefusals.Full;
         }
 
         Add(CaseStep.Write, text, readers);
@@ -120,7 +120,7 @@ public sealed partial class CaseFile
     {
         if (readers != Readers.All && Party(readers)?.Role != PartyRole.Owner)
         {
-            return Rulebook.CaseReaders;
+            return CaseRefusals.Readers;
         }
 
         Pause();
@@ -135,13 +135,13 @@ public sealed partial class CaseFile
         if (written is null || !(Terms.Outcomes is [] ? outcome is "" : Terms.Outcomes.Contains(outcome))
             || (Clean(written.Findings), Clean(written.Decision), Clean(written.Rule), Clean(written.Remedy)) is not ({ } findings, { } decision, { } rule, { } remedy))
         {
-            return Rulebook.CaseAnswer;
+            return CaseRefusals.Answer;
         }
 
         var today = _days.Calendar.DateOf(Now);
         if (outcome == Terms.Promise && !(Row.State != CaseState.Closed && written.Day >= today && written.Day <= today.AddYears(1)))
         {
-            return Rulebook.CasePromise;
+            return CaseRefusals.Promise;
         }
 
         var officer = Officers.First(it => it.Member == By.Actor!.Member);
@@ -190,9 +190,9 @@ public sealed partial class CaseFile
         return true;
     }
 
-    private Refusal? AskOwner() => Me?.Role == PartyRole.Owner ? null : Rulebook.CaseFilerOnly;
+    private Refusal? AskOwner() => Me?.Role == PartyRole.Owner ? null : CaseRefusals.FilerOnly;
 
-    private static Refusal? When(bool isTime) => isTime ? null : Rulebook.CaseMovedOn;
+    private static Refusal? When(bool isTime) => isTime ? null : CaseRefusals.MovedOn;
 
     private static Refusal? Done(Action step)
     {

@@ -38,7 +38,7 @@ public sealed class CaseLimits(CommandRunner commands, HubDatabase database, Hub
     {
         var (today, source) = (calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
         var isComplete = asked is { Name: { } name, Days: >= 1 and <= DaysMost } && Enum.IsDefined(name) && asked.Starts > today && asked.Starts <= today.AddYears(2) && source is not null;
-        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : Rulebook.CaseLimitValues) ?? new Changes()
+        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : CaseRefusals.LimitValues) ?? new Changes()
             .Audit(CaseActions.Limit, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node, $"{asked.Name} {asked.Days}")
             .Must($"""
                 insert into case_limit (name, version, days, starts, source, set_by, set_at)

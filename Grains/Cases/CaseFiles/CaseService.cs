@@ -67,18 +67,18 @@ public sealed class CaseService(CommandRunner commands, HubDatabase database, Ca
     /// <param name="more">Goes on in the new file, and answers the kind's own statements.</param>
     public async Task<Changes> File(CaseCaller by, NewCase filing, DateTimeOffset now, Func<CaseFile, Changes>? more = null)
     {
-        if ((CaseFile.Clean(filing.Subject, most: CaseFile.NameMost) is null ? Rulebook.CaseSubject
-            : CaseFile.Clean(filing.Text, needed: false) is null || CaseFile.Clean(filing.Names, needed: false) is null ? Rulebook.CaseText : null) is { } refusal)
+        if ((CaseFile.Clean(filing.Subject, most: CaseFile.NameMost) is null ? CaseRefusals.Subject
+            : CaseFile.Clean(filing.Text, needed: false) is null || CaseFile.Clean(filing.Names, needed: false) is null ? CaseRefusals.Text : null) is { } refusal)
         {
             return refusal;
         }
 
         if (await store.Draft(by, Cleaned(filing), now, default) is not { } file)
         {
-            return Rulebook.CaseNoDesk;
+            return CaseRefusals.NoDesk;
         }
 
-        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.OpenMost ? Rulebook.CasesOpen : Commit(file, more?.Invoke(file) ?? new Changes()).Answer(file.Id);
+        return await database.First<long>(CaseStore.CountOpen(file.Row)) >= CaseStore.OpenMost ? CaseRefusals.CasesOpen : Commit(file, more?.Invoke(file) ?? new Changes()).Answer(file.Id);
     }
 
     /// <summary>One of the engine's own steps.</summary>

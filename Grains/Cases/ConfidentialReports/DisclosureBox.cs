@@ -28,7 +28,7 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
         var (unitName, reporter, contact) = (PlainText.Clean(asked.UnitName), PlainText.Clean(asked.Reporter), PlainText.Clean(asked.Contact));
         if (DisclosureRules.Text(asked.Text) is not { } text)
         {
-            return Rulebook.DisclosureText;
+            return DisclosureRefusals.Text;
         }
 
         // A name that several units have does not say which one is meant.
@@ -36,7 +36,7 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
         if ((unit is null && unitName.Length == 0) || names.Length > DisclosureRules.NamesMost
             || names.Concat([unitName, reporter, contact]).Any(static it => PlainText.CodePoints(it) > DisclosureRules.LineMost))
         {
-            return Rulebook.DisclosureWhom;
+            return DisclosureRefusals.Whom;
         }
 
         var accused = new Accused(unit?.Id, unit is null ? unitName : $"{unit.Above} {unit.Name}".Trim(), names);
@@ -49,7 +49,7 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
 
             if (await finder.First(accused with { Said = text }) is not { } seating)
             {
-                return Rulebook.DisclosureNoReader;
+                return DisclosureRefusals.NoReader;
             }
 
             var key = Seals.NewKey();
@@ -103,8 +103,8 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
     public Task<Refusal?> Add(string receipt, string? request, string? typed) => Change(receipt, (_, it, day) =>
     {
         var refusal = request is null || !RequestId.IsValid(request) ? Rulebook.Invalid
-            : DisclosureRules.Text(typed) is null ? Rulebook.DisclosureText
-            : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost ? Rulebook.DisclosureFull
+            : DisclosureRules.Text(typed) is null ? DisclosureRefusals.Text
+            : it.File.Texts.Count(static text => text.Act is null) >= DisclosureRules.TextsMost ? DisclosureRefusals.Full
             : null;
         it.File.Texts.Add(new DisclosureText(null, DisclosureRules.Text(typed) ?? "", day, Waiting: true, null));
         return Task.FromResult((refusal, refusal is null && it.File.Requests.Add($"reporter {request}")));
@@ -120,8 +120,8 @@ public sealed class DisclosureBox(DisclosureStore store, DisclosureRounds rounds
             return (null, false);
         }
 
-        if ((it.File.Pictures.Count >= DisclosureRules.PicturesMost ? Rulebook.DisclosurePictures
-            : await store.PicturesWaiting() >= DisclosureRules.PicturesWaitingMost ? Rulebook.DisclosureCrowded : null) is { } refusal)
+        if ((it.File.Pictures.Count >= DisclosureRules.PicturesMost ? DisclosureRefusals.Pictures
+            : await store.PicturesWaiting() >= DisclosureRules.PicturesWaitingMost ? DisclosureRefusals.Crowded : null) is { } refusal)
         {
             return (refusal, false);
         }

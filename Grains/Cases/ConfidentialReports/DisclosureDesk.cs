@@ -84,7 +84,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
 
             if (!(it.Due < custody.Today) || await finder.At(it.Named, it.Holders.Find(held => held.Member == by.Actor.Member)!.Node) is not { } seating)
             {
-                return (Rulebook.DisclosureState, null);
+                return (DisclosureRefusals.State, null);
             }
 
             custody.Note(it, DeskAct.TakeOver, by.Actor.Name);
@@ -167,17 +167,17 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         string? body = null;
         if (text is null && (act is DeskAct.Write or DeskAct.Decline or DeskAct.Answer or DeskAct.Sheet || !string.IsNullOrWhiteSpace(step.Text)))
         {
-            return Rulebook.DisclosureText;
+            return DisclosureRefusals.Text;
         }
 
         switch (act, file.State)
         {
             case (DeskAct.Write, _) when file.Texts.Count(static said => said.Act == DeskAct.Write) >= DisclosureRules.TextsMost:
-                return Rulebook.DisclosureFull;
+                return DisclosureRefusals.Full;
             case (DeskAct.Sheet, _) when DisclosureRules.GivesAway(text!, file):
-                return Rulebook.DisclosureQuoted;
+                return DisclosureRefusals.Quoted;
             case (DeskAct.Print, _) when file.Sheet.Length == 0:
-                return Rulebook.DisclosureSheet;
+                return DisclosureRefusals.Sheet;
             case (DeskAct.Write or DeskAct.Print, _):
                 break;
             case (DeskAct.Sheet, _):
@@ -202,7 +202,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
 
                 break;
             default:
-                return Rulebook.DisclosureState;
+                return DisclosureRefusals.State;
         }
 
         custody.Note(it, act, reader, body);
@@ -222,7 +222,7 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
     {
         if (node == it.Desk || await finder.At(it.Named, node) is not { } seating)
         {
-            return await finder.IsBarred(it.File.Accused, node) ? Rulebook.DisclosureBarred : Rulebook.DisclosureNoDesk;
+            return await finder.IsBarred(it.File.Accused, node) ? DisclosureRefusals.Barred : DisclosureRefusals.NoDesk;
         }
 
         Custody.Give(it, seating);
@@ -235,13 +235,13 @@ public sealed class DisclosureDesk(HubDatabase database, DisclosureStore store, 
         {
             if (await finder.IsBarred(it.File.Accused, unit.Id))
             {
-                return Rulebook.DisclosureBarred;
+                return DisclosureRefusals.Barred;
             }
         }
 
         var refusal = PlainText.CodePoints(body) is 0 or > DisclosureRules.LineMost ? Rulebook.Invalid
-            : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? Rulebook.DisclosureBarred
-            : it.File.Sheet.Length == 0 ? Rulebook.DisclosureSheet
+            : Folded.Of(body) == Folded.Of(it.File.Accused.UnitName) ? DisclosureRefusals.Barred
+            : it.File.Sheet.Length == 0 ? DisclosureRefusals.Sheet
             : null;
         await (refusal is null ? Close(it, DisclosureState.PassedOn) : Task.CompletedTask);
         return refusal;

@@ -30,8 +30,8 @@ public sealed class DisclosurePolicies(CommandRunner commands, HubDatabase datab
     public Task<Refusal?> Set(Actor by, SetDisclosurePolicy asked) => commands.Run(by.Member, asked.RequestId, $"disclosure-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
         : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.Hours < 1 || DayHours % asked.Hours != 0 || asked.Years is < 1 or > YearsMost || asked.Since <= calendar.DateOf(now) ? Rulebook.DisclosurePolicy
-        : asked.Version != (await Latest()).Version ? Rulebook.DisclosureChanged
+        : asked.Hours < 1 || DayHours % asked.Hours != 0 || asked.Years is < 1 or > YearsMost || asked.Since <= calendar.DateOf(now) ? DisclosureRefusals.Policy
+        : asked.Version != (await Latest()).Version ? DisclosureRefusals.Changed
         : new Changes().Audit(DisclosureActions.Policy, "disclosure-policy", $"version {asked.Version + 1}").Must($"""
             insert into disclosure_policy (version, hours, years, reason, source, since)
             values ({asked.Version + 1}, {asked.Hours}, {asked.Years}, {reason}, {source}, {asked.Since})

@@ -48,13 +48,13 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
         var kept = old is null || anew ? null : ByRecovery(old, proof ?? "") ?? ByPassphrase(old, proof ?? "");
         if (old is not null && kept is null && !anew)
         {
-            return (Rulebook.DisclosurePassphrase, null);
+            return (DisclosureRefusals.Passphrase, null);
         }
 
         // An officer who has made or reset this account could otherwise put their own key in the reader's place.
         if (kept is null && await IdentityLock.IsOn(database, member))
         {
-            return (Rulebook.DisclosureUnconfirmed, null);
+            return (DisclosureRefusals.Unconfirmed, null);
         }
 
         using var pair = kept is null ? Seals.NewPair() : Import(kept);
@@ -75,7 +75,7 @@ public sealed class ReaderKeys(HubDatabase database, DisclosureStore store, IOpt
                 values ({member}, {pair.ExportSubjectPublicKeyInfo()}, {salt}, {iterations}, {byPassphrase}, {Seals.Seal(Seals.Derive(code, "recovery"), secret, member)})
                 """) > 0;
         });
-        return stored ? (null, new Unlocked(await Begin(session, secret, salt), string.Join('-', code.Chunk(5).Select(static it => new string(it))))) : (Rulebook.DisclosureChanged, null);
+        return stored ? (null, new Unlocked(await Begin(session, secret, salt), string.Join('-', code.Chunk(5).Select(static it => new string(it))))) : (DisclosureRefusals.Changed, null);
     }
 
     /// <summary>Null: the passphrase is wrong.</summary>

@@ -61,7 +61,7 @@ internal sealed partial class ConsultationGrain(
 
         var subject = PlainText.Clean(ask.Subject);
         var refusal = !IsConsultationId(Id) || ask.Topic is not { } topic || !Enum.IsDefined(topic) ? Rulebook.Invalid
-            : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints ? Rulebook.ConsultationSubject
+            : PlainText.CodePoints(subject) is 0 or > ConsultationLimits.SubjectCodePoints ? ConsultationRefusals.Subject
             : ConsultationRules.AskText(ask.ClientId, ask.Text, ask.Picture)
             ?? (_thread is null ? await Found(ask.By, topic, subject, below) : null);
         if (refusal is not null)
@@ -134,7 +134,7 @@ internal sealed partial class ConsultationGrain(
         var it = thread.Row;
         if (!(it.WaitingSince + options.Value.FirstReplyLimit <= now))
         {
-            return Rulebook.ConsultationInTime;
+            return ConsultationRefusals.InTime;
         }
 
         var above = await consultations.AskedAbove(it);
@@ -160,13 +160,13 @@ internal sealed partial class ConsultationGrain(
         var now = clock.Now();
         if (await (below is null ? consultations.Desk(by.Member, now) : consultations.DeskAbove(below, now)) is not { } desk)
         {
-            return below is null ? Rulebook.ConsultationNoDesk : Rulebook.ConsultationNoneAbove;
+            return below is null ? ConsultationRefusals.NoDesk : ConsultationRefusals.NoneAbove;
         }
 
         // Five questions without a reply must not keep the member from asking above.
         if (below is null && await consultations.OpenCount(by.Member) >= ConsultationLimits.OpenMost)
         {
-            return Rulebook.ConsultationTooMany;
+            return ConsultationRefusals.TooMany;
         }
 
         await Load(await consultations.Found(new Consultation

@@ -26,19 +26,19 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
             return default;
         }
 
-        return moved ? (Rulebook.ConsultationMoved, 0) : command switch
+        return moved ? (ConsultationRefusals.Moved, 0) : command switch
         {
             Say say => DecideSay(say, mine),
-            TakeInHand => mine ? (Rulebook.OfficerOnly, 0) : DecideTake(by),
-            HandOver hand => mine ? (Rulebook.OfficerOnly, 0) : DecideHandOver(hand),
-            Settle when !mine && It.Officer != by.Member => (Rulebook.ConsultationHand, 0),
+            TakeInHand => mine ? (RightRefusals.OfficerOnly, 0) : DecideTake(by),
+            HandOver hand => mine ? (RightRefusals.OfficerOnly, 0) : DecideHandOver(hand),
+            Settle when !mine && It.Officer != by.Member => (ConsultationRefusals.Hand, 0),
             // Only a message stops the clock.
-            Settle => !mine && It.WaitingSince is not null ? (Rulebook.ConsultationUnanswered, 0) : DecideSettle(by, ConsultationEntryKind.Closed),
-            Reopen => mine ? DecideReopen(by) : (Rulebook.ConsultationMemberOnly, 0),
-            Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (Rulebook.ConsultationMemberOnly, 0),
-            ReferToServices => mine ? (Rulebook.OfficerOnly, 0) : DecideRefer(by),
-            GoOnAsRequest => mine ? DecideSettle(by, ConsultationEntryKind.Converted) : (Rulebook.ConsultationMemberOnly, 0),
-            ChooseAfterWait => mine ? default : (Rulebook.ConsultationMemberOnly, 0),
+            Settle => !mine && It.WaitingSince is not null ? (ConsultationRefusals.Unanswered, 0) : DecideSettle(by, ConsultationEntryKind.Closed),
+            Reopen => mine ? DecideReopen(by) : (ConsultationRefusals.MemberOnly, 0),
+            Rate { Helped: { } helped } => mine ? DecideRate(by, helped) : (ConsultationRefusals.MemberOnly, 0),
+            ReferToServices => mine ? (RightRefusals.OfficerOnly, 0) : DecideRefer(by),
+            GoOnAsRequest => mine ? DecideSettle(by, ConsultationEntryKind.Converted) : (ConsultationRefusals.MemberOnly, 0),
+            ChooseAfterWait => mine ? default : (ConsultationRefusals.MemberOnly, 0),
             _ => (Rulebook.Invalid, 0),
         };
     }
@@ -56,8 +56,8 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     public static Refusal? AskText(string? clientId, string? text, PictureRef? picture)
     {
         var clean = PlainText.Clean(text, lines: true);
-        return !RequestId.IsValid(clientId) ? Rulebook.PostClientId
-            : clean.Length == 0 && picture is null ? Rulebook.PostEmpty
+        return !RequestId.IsValid(clientId) ? PostRefusals.ClientId
+            : clean.Length == 0 && picture is null ? PostRefusals.Empty
             : PlainText.CodePoints(clean) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : null;
     }
@@ -71,10 +71,10 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
         }
 
         var refusal = AskText(say.ClientId, say.Text, say.Picture)
-            ?? (IsClosed ? Rulebook.ConsultationClosed
-            : !mine && It.Officer is { } officer && officer != by ? Rulebook.ConsultationHand
-            : thread.Head >= ConsultationLimits.EntriesMost ? Rulebook.ConsultationFull
-            : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? Rulebook.PostTooFast
+            ?? (IsClosed ? ConsultationRefusals.Closed
+            : !mine && It.Officer is { } officer && officer != by ? ConsultationRefusals.Hand
+            : thread.Head >= ConsultationLimits.EntriesMost ? ConsultationRefusals.Full
+            : thread.Recent(by, now) >= ConsultationLimits.MessagesAMinute ? PostRefusals.TooFast
             : null);
         if (refusal is not null)
         {
@@ -96,8 +96,8 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
 
     // Sent again by who has it: done. Two at once: the first has it.
     private (Refusal?, long) DecideTake(Actor by) =>
-        IsClosed ? (Rulebook.ConsultationClosed, 0)
-        : It.Officer is not null ? (It.Officer == by.Member ? null : Rulebook.ConsultationTaken, 0)
+        IsClosed ? (ConsultationRefusals.Closed, 0)
+        : It.Officer is not null ? (It.Officer == by.Member ? null : ConsultationRefusals.Taken, 0)
         : Change(
             by, ConsultationEntryKind.Taken, It with { State = ConsultationState.Taken, Officer = by.Member, OfficerName = by.Name, TakenAt = now },
             ConsultationActions.Take);
@@ -106,9 +106,9 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     {
         var by = hand.By;
         var to = desk.FirstOrDefault(o => o.Member == hand.To && o.Member != It.Member);
-        var refusal = IsClosed ? Rulebook.ConsultationClosed
-            : It.Officer != by.Member && !Rights.LeadsDesk(by, It.Node) ? Rulebook.ConsultationHand
-            : to is null ? Rulebook.ConsultationOfficer
+        var refusal = IsClosed ? ConsultationRefusals.Closed
+            : It.Officer != by.Member && !Rights.LeadsDesk(by, It.Node) ? ConsultationRefusals.Hand
+            : to is null ? ConsultationRefusals.Officer
             : null;
         return refusal is not null || It.Officer == to!.Member ? (refusal, 0) : Change(
             by, ConsultationEntryKind.HandedOver, It with { State = ConsultationState.Taken, Officer = to.Member, OfficerName = to.Name, TakenAt = now },
@@ -116,8 +116,8 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     }
 
     private (Refusal?, long) DecideRefer(Actor by) =>
-        IsClosed ? (Rulebook.ConsultationClosed, 0)
-        : (It.Officer ?? by.Member) != by.Member ? (Rulebook.ConsultationHand, 0)
+        IsClosed ? (ConsultationRefusals.Closed, 0)
+        : (It.Officer ?? by.Member) != by.Member ? (ConsultationRefusals.Hand, 0)
         : thread.EndsWith(ConsultationEntryKind.Referred) is > 0 and var seq ? (null, seq)
         : Change(by, ConsultationEntryKind.Referred, It, null);
 
@@ -139,7 +139,7 @@ internal sealed class ConsultationRules(ConsultationThread thread, IReadOnlyList
     }
 
     private (Refusal?, long) DecideRate(Actor by, bool helped) =>
-        !IsClosed ? (Rulebook.ConsultationOpen, 0)
+        !IsClosed ? (ConsultationRefusals.Open, 0)
         : It.Helped == helped ? default
         : Change(by, ConsultationEntryKind.Rated, It with { Helped = helped }, null, "", e => e with { Value = helped ? 1 : 0 });
 

@@ -16,13 +16,13 @@ public sealed class ConsultationSharing(CommandRunner commands, ConsultationQuer
 
             if (it.Member != by.Member)
             {
-                return Rulebook.ConsultationMemberOnly;
+                return ConsultationRefusals.MemberOnly;
             }
 
             var desk = await consultations.Officers(it.Node, now);
             if (asked.Officer == by.Member || !desk.Any(officer => officer.Member == asked.Officer))
             {
-                return Rulebook.ConsultationReader;
+                return ConsultationRefusals.Reader;
             }
 
             return new Changes().Audit(ConsultationActions.Share, id, asked.Officer!).TellDesk(it.Node).Must($"""

@@ -62,7 +62,7 @@ public sealed class DeskDuty(CommandRunner commands, HubDatabase database, Consu
     {
         var (today, source) = (days.Calendar.DateOf(now), CaseFile.Clean(asked.Source, most: SourceMost));
         var isComplete = asked is { Opens: >= 0, Closes: <= 24 } && asked.Opens < asked.Closes && asked.Starts > today && asked.Starts <= today.AddYears(2) && source is not null;
-        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : Rulebook.DeskHours) ?? new Changes()
+        return Task.FromResult(Rights.AskPolicy(by) ?? (isComplete ? null : ConsultationRefusals.DeskHours) ?? new Changes()
             .Audit(DeskDutyActions.Hours, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node, $"{asked.Opens}-{asked.Closes}")
             .Must($"""
                 insert into desk_hours (version, opens, closes, starts, source, set_by, set_at)
@@ -73,8 +73,8 @@ public sealed class DeskDuty(CommandRunner commands, HubDatabase database, Consu
     public Task<Refusal?> SetRota(Actor by, string node, SetDeskRota asked) => commands.Run(by.Member, asked.RequestId, $"desk rota {node}", async now =>
     {
         var officers = (asked.Officers ?? []).Distinct().ToArray();
-        return Rights.AskDesk(by, node) ?? (!Rights.LeadsDesk(by, node) ? Rulebook.DeskRota
-            : officers.Except((await consultations.Officers(node, now)).Select(static it => it.Member)).Any() ? Rulebook.DeskRotaOfficers : null)
+        return Rights.AskDesk(by, node) ?? (!Rights.LeadsDesk(by, node) ? ConsultationRefusals.DeskRota
+            : officers.Except((await consultations.Officers(node, now)).Select(static it => it.Member)).Any() ? ConsultationRefusals.DeskRotaOfficers : null)
             ?? new Changes().Audit(DeskDutyActions.Rota, node).Must($"""
                 insert into desk_rota (node, officers, monday) values ({node}, {string.Join('\n', officers)}, {MondayOf(now)})
                 on conflict (node) do update set officers = excluded.officers, monday = excluded.monday

@@ -28,7 +28,7 @@ public sealed class MediationKind : IFeature, ICaseKind
         }
 
         return file.Entries.Skip(file.Stored.Entries.Length).Any(it => CaseFile.IsFor(file.Party(Second)!, it) && it.Side != Second && Names(file, $"{it.Word} {it.Text}"))
-            ? Rulebook.MediationNames : null;
+            ? MediationRefusals.Names : null;
     }
 
     /// <summary>Whether a text names a worker who has not consented. The employer's own texts are never asked, or a refusal would confirm a guess.</summary>

@@ -16,14 +16,14 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     {
         if (asked.Own is null && !MediationQueries.IsLiaison(by))
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         var (first, second) = (NameOf(MediationKind.First, asked.First), NameOf(MediationKind.Second, asked.Second));
         if (first is null || second is null || (asked.Own is not null && !MediationKind.Sides.Contains(asked.Own)) || !MediationQueries.Bodies(by).Contains(asked.Node)
             || asked.AroseOn > calendar.DateOf(now) || asked.AroseOn?.Year < 1950)
         {
-            return Rulebook.MediationSides;
+            return MediationRefusals.Sides;
         }
 
         // An employer who raises it knows the name.
@@ -36,8 +36,8 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
             Names = $"{first}\n{second}",
             Officer = by.Member,
         };
-        return CaseFile.Clean(asked.Text) is null ? Rulebook.CaseText
-            : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? Rulebook.MediationNames
+        return CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+            : isUnnamed && Folded.Names(asked.Subject ?? "", first) ? MediationRefusals.Names
             : await cases.File(CaseCaller.Of(by), filing, now, file =>
             {
                 if (file.Me is null && !file.AtDesk)
@@ -83,7 +83,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
         {
             MediationStep.Invite or MediationStep.Visit => file.AskHandle(),
             MediationStep.Propose or MediationStep.End => me is null ? file.AskHandle() : null,
-            _ => me is null ? Rulebook.MediationSideOnly : null,
+            _ => me is null ? MediationRefusals.SideOnly : null,
         };
         return who ?? (file.Row.IsRunning && !file.IsLate && step switch
         {
@@ -92,7 +92,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
             MediationStep.Extend => !WantsMoreTime(file, me!.Side),
             MediationStep.Accept => Accord.Of(file)?.AcceptedBy.Contains(me!.Side) == false,
             _ => Enum.IsDefined(step),
-        } ? null : Rulebook.CaseMovedOn);
+        } ? null : CaseRefusals.MovedOn);
     }
 
     internal static bool WantsMoreTime(CaseFile file, string side) => file.Noted(MoreTime).Any(it => it.Side == side);
@@ -103,7 +103,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
         if (!MediationKind.Sides.Contains(asked.Side) || file.Party(asked.Side!) is not { Member: null } side || (asked.Member is null) == (secret is null)
             || (secret is null ? (await mediations.Namesakes(file, side.Side)).All(it => it.Member != asked.Member) : await mediations.IsTaken(secret)))
         {
-            return Rulebook.MediationInvite;
+            return MediationRefusals.Invite;
         }
 
         var invited = side with { Member = asked.Member, Secret = secret };
@@ -126,7 +126,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
         if (CaseFile.Clean(asked.Text) is not { } text || asked.Day is not { } day || day > calendar.DateOf(file.Now) || file.Noted("visit").Length >= VisitsMost
             || !(asked.Side == Readers.All || MediationKind.Sides.Contains(asked.Side)))
         {
-            return Rulebook.MediationVisit;
+            return MediationRefusals.Visit;
         }
 
         file.Note("visit", asked.Side!, $"{day.Text()}\n{text}");
@@ -156,8 +156,8 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     {
         var today = calendar.DateOf(file.Now);
         AgreedDate[] dates = [.. (asked.Dates ?? []).Select(static it => new AgreedDate(it?.Day ?? default, CaseFile.Clean(it?.What, most: CaseFile.NameMost) ?? "")).OrderBy(static it => it.Day)];
-        var changes = (dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5)) ? Rulebook.MediationDates
-            : dates.Any(it => MediationKind.Names(file, it.What)) ? Rulebook.MediationNames
+        var changes = (dates.Length > DatesMost || dates.Any(it => it.What is "" || it.Day < today || it.Day > today.AddYears(5)) ? MediationRefusals.Dates
+            : dates.Any(it => MediationKind.Names(file, it.What)) ? MediationRefusals.Names
             : Accord.Propose(file, asked.Text)) ?? new Changes();
         foreach (var (nth, (day, what)) in dates.Index().Where(_ => changes.Refusal is null))
         {
@@ -186,7 +186,7 @@ public sealed class MediationService(CommandRunner commands, CaseService cases, 
     {
         if (CaseFile.Clean(reason, needed: file.Me is null) is not { } text)
         {
-            return Rulebook.CaseText;
+            return CaseRefusals.Text;
         }
 
         file.Close(CaseEnding.Ended, text);

@@ -27,9 +27,9 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
     private static readonly Limit Longest = Limit.Months(12);
 
     public Task<CommandOutcome> Ask(Actor by, AskPeer asked) => commands.RunFor(by.Member, asked.RequestId, $"ask peer {asked.Member}", async now =>
-        PeerCards.PostOf(by) is not { } post ? Rulebook.PeerSecretaryOnly
+        PeerCards.PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
         : asked.Member is null ? Rulebook.NotFound
-        : await cards.NameOf(by.Member) is null ? Rulebook.PeerCardFirst
+        : await cards.NameOf(by.Member) is null ? PeerRefusals.CardFirst
         : asked.Member == by.Member || await cards.NameOf(asked.Member) is not { } name ? Rulebook.NotFound
         : await cases.File(CaseCaller.Of(by), new NewCase(CaseKind.Joint, post.Node, ToAnswer, asked.Subject ?? "", asked.Text ?? "", CaseParty.Of(by)), now, file =>
         {
@@ -41,7 +41,7 @@ public sealed class JointCases(CommandRunner commands, CaseService cases, PeerCa
         ? new JointView([.. Enum.GetValues<JointStep>().Where(step => May(file, step))], Accord.Of(file)) : null;
 
     public Task<Refusal?> Take(Actor by, string id, TakeJointStep asked) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"joint {asked.Step}", file =>
-        Task.FromResult(file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound : !May(file, asked.Step) ? Rulebook.CaseMovedOn : Take(file, asked)));
+        Task.FromResult(file.Row.Kind != CaseKind.Joint ? Rulebook.NotFound : !May(file, asked.Step) ? CaseRefusals.MovedOn : Take(file, asked)));
 
     private Changes Take(CaseFile file, TakeJointStep asked)
     {

@@ -18,9 +18,9 @@ public sealed class PeerCards(CommandRunner commands, HubDatabase database, IOrg
         by.Offices.Where(static it => it.Role == Role.Secretary && it.Path.StartsWith("/b-", StringComparison.Ordinal)).MinBy(static it => it.Path.Length);
 
     public Task<Refusal?> Set(Actor by, SetPeerCard asked) => commands.Run(by.Member, asked.RequestId, "peer card", now => Task.FromResult<Changes>(
-        PostOf(by) is not { } post ? Rulebook.PeerSecretaryOnly
+        PostOf(by) is not { } post ? PeerRefusals.SecretaryOnly
         : asked.Card is not { } card ? new Changes().May($"delete from peer_card where member = {by.Member}")
-        : !Enum.IsDefined(card.Level) || (CaseFile.Clean(card.Industry, most: WordsMost), Lines(card.Offers), Lines(card.Needs)) is not ({ } industry, { } offers, { } needs) ? Rulebook.PeerCardFields
+        : !Enum.IsDefined(card.Level) || (CaseFile.Clean(card.Industry, most: WordsMost), Lines(card.Offers), Lines(card.Needs)) is not ({ } industry, { } offers, { } needs) ? PeerRefusals.CardFields
         : new Changes().Must($"""
             insert into peer_card (member, node, level, industry, offers, needs, at) values ({by.Member}, {post.Node}, {card.Level}, {industry}, {offers}, {needs}, {now})
             on conflict (member) do update set node = excluded.node, level = excluded.level, industry = excluded.industry, offers = excluded.offers, needs = excluded.needs, at = excluded.at

@@ -13,9 +13,9 @@ public sealed class SuggestionService(CommandRunner commands, CaseService cases,
         }
 
         var (owner, _, node) = Array.Find(await suggestions.Owners(by, asked.Chat, text), it => it.Member == asked.Owner);
-        return await suggestions.Existing(asked) is not null ? Rulebook.SuggestionExists
-            : CaseFile.Clean(text) is null ? Rulebook.CaseText
-            : owner is null ? Rulebook.SuggestionOwner
+        return await suggestions.Existing(asked) is not null ? SuggestionRefusals.Exists
+            : CaseFile.Clean(text) is null ? CaseRefusals.Text
+            : owner is null ? SuggestionRefusals.Owner
             : await cases.File(CaseCaller.Of(by), SuggestionQueries.Filing(by, text, owner, node), now, file => new Changes().Must($"""
                 insert into case_suggestion (file, member, at, text, chat, seq, node)
                 values ({file.Id}, {by.Member}, {now}, {text}, {asked.Chat}, {(asked.Chat is null ? null : asked.Seq)}, {node}) on conflict do nothing
@@ -45,8 +45,8 @@ public sealed class SuggestionService(CommandRunner commands, CaseService cases,
     public Task<Refusal?> Merge(Actor by, string id, MergeSuggestion asked) => cases.Act(CaseCaller.Of(by), id, asked.RequestId, $"merge {asked.Into}", async later =>
         later.Row.Kind != CaseKind.Suggestion ? Rulebook.NotFound
         : later.Handle() is { } refusal ? refusal
-        : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == asked.Into) != true ? Rulebook.SuggestionMerge
-        : await cases.Change(CaseCaller.Of(by), asked.Into!, later.Now, earlier => Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : Rulebook.SuggestionMerge)));
+        : (await suggestions.Open(by, id))?.MayMergeInto.Any(it => it.Id == asked.Into) != true ? SuggestionRefusals.Merge
+        : await cases.Change(CaseCaller.Of(by), asked.Into!, later.Now, earlier => Task.FromResult(earlier.Row.IsRunning ? Merge(later, earlier) : SuggestionRefusals.Merge)));
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes.May($"update case_suggestion set node = {into} where node = {node}");
 

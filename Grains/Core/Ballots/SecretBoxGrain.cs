@@ -34,7 +34,7 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
     {
         if (await boxes.Find(Id) is not { } box || !await boxes.Lists(Id, member))
         {
-            return Rulebook.BoxNoVote;
+            return BoxRefusals.NoVote;
         }
 
         if (request is null || !RequestId.IsValid(request)
@@ -45,17 +45,17 @@ internal sealed class SecretBoxGrain(CommandRunner commands, HubDatabase databas
 
         if (box.ClosedAt is not null)
         {
-            return await boxes.HasTaken(Id, member, request) ? null : Rulebook.BoxClosed;
+            return await boxes.HasTaken(Id, member, request) ? null : BoxRefusals.Closed;
         }
 
         if (await Tally(box) is not { } tally)
         {
-            return Rulebook.BoxLost;
+            return BoxRefusals.Lost;
         }
 
         if (tally.HasVoted(member))
         {
-            return tally.HasTaken(member, request) ? null : Rulebook.BoxVoted;
+            return tally.HasTaken(member, request) ? null : BoxRefusals.Voted;
         }
 
         tally.Add(member, request, choices.Index().Where(static it => it.Item != SecretBox.Skipped).Select(it => (it.Index * box.Options) + it.Item));

@@ -23,8 +23,8 @@ public sealed class ResumableUploads(HubDatabase database, MediaStore media, Tim
     {
         var received = await Received(member, upload, cancellation);
         var refusal = offset < 0 || part.Length == 0 ? Rulebook.Invalid
-            : offset > FileMost - part.Length ? Rulebook.LessonSize
-            : await UsedToday(member, cancellation) + part.Length > DayMost ? Rulebook.MediaDay
+            : offset > FileMost - part.Length ? MediaRefusals.LessonSize
+            : await UsedToday(member, cancellation) + part.Length > DayMost ? MediaRefusals.Day
             : null;
         if (refusal is not null || offset != received)
         {

@@ -43,7 +43,7 @@ public sealed class RetentionPolicies(HubDatabase database, CommandRunner comman
         var reason = PlainText.Clean(asked.Reason);
         return commands.Run(
             RangeOf(asked.Kind) is not { } range || asked.Days < range.Least || asked.Days > range.Most || PlainText.CodePoints(reason) is 0 or > ReasonCodePoints
-                ? Rulebook.RetentionPolicy
+                ? RetentionRefusals.Policy
                 : new Changes().Audit(RetentionActions.Policy, "retention", $"{asked.Kind} {asked.Days}").Must($"""
                     insert into retention_policy (kind, days, reason, at) values ({asked.Kind}, {asked.Days}, {reason}, {clock.Now()})
                     on conflict (kind) do update set days = excluded.days, reason = excluded.reason, at = excluded.at

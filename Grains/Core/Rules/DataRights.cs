@@ -6,15 +6,15 @@ public static class DataRights
     private static readonly Role[] Keepers = [Role.Secretary, Role.Deputy, Role.Organisation];
 
     /// <summary>Keeps the rolls of a node and below: import, export, corrections.</summary>
-    public static Refusal? AskRolls(Actor actor, string nodePath) => Holds(actor, nodePath, Keepers) ? null : Rulebook.DataRolls;
+    public static Refusal? AskRolls(Actor actor, string nodePath) => Holds(actor, nodePath, Keepers) ? null : RightRefusals.DataRolls;
 
     /// <summary>Sees registration numbers of others: who answers for the rolls.</summary>
     public static Refusal? AskNumbers(Actor actor, string nodePath) =>
-        Holds(actor, nodePath, Role.Secretary, Role.Organisation) ? null : Rulebook.DataNumbers;
+        Holds(actor, nodePath, Role.Secretary, Role.Organisation) ? null : RightRefusals.DataNumbers;
 
     /// <summary>Reads the audit of a node and below.</summary>
     public static Refusal? AskAudit(Actor actor, string nodePath) =>
-        Holds(actor, nodePath, Role.Secretary, Role.Discipline) ? null : Rulebook.DataAudit;
+        Holds(actor, nodePath, Role.Secretary, Role.Discipline) ? null : RightRefusals.DataAudit;
 
     /// <summary>
     /// Decides a correction of a member of the node; never one's own. What a vote hangs on (category, relation) is for
@@ -24,7 +24,7 @@ public static class DataRights
     {
         if (actor.Member == member)
         {
-            return Rulebook.CorrectionOwn;
+            return RightRefusals.CorrectionOwn;
         }
 
         return AskRolls(actor, nodePath) ?? (standing ? AskStanding(actor, kind, nodePath) : null);
@@ -41,7 +41,7 @@ public static class DataRights
         return actor.Offices.Any(office => Keepers.Contains(office.Role) && (isRoot || office.Path != branchPath)
             && branchPath.StartsWith(office.Path, StringComparison.Ordinal))
             ? null
-            : Rulebook.CorrectionAbove;
+            : RightRefusals.CorrectionAbove;
     }
 
     /// <summary>
@@ -49,7 +49,7 @@ public static class DataRights
     /// founds its groups and brings in their guests itself, and would else give them votes too.
     /// </summary>
     public static Refusal? AskVotes(Actor actor, NodeKind kind, string nodePath) =>
-        Rights.AskSuperior(actor, nodePath) ?? (AskStanding(actor, kind, nodePath) is null ? null : Rulebook.SuperiorOnly);
+        Rights.AskSuperior(actor, nodePath) ?? (AskStanding(actor, kind, nodePath) is null ? null : RightRefusals.SuperiorOnly);
 
     /// <summary>Paths of the nodes whose rolls the actor keeps.</summary>
     public static IReadOnlyList<string> Rolls(Actor actor) => PathsOf(actor, Keepers);

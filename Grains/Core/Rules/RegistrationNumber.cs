@@ -44,10 +44,10 @@ public static class RegistrationNumber
         number = digits;
         if (digits.Length != Length || !digits.All(char.IsAsciiDigit))
         {
-            return Rulebook.NumberShape;
+            return RightRefusals.NumberShape;
         }
 
-        return Damm(digits) == 0 ? null : Rulebook.NumberCheck;
+        return Damm(digits) == 0 ? null : RightRefusals.NumberCheck;
     }
 
     internal static char Narrow(char c) => c is >= '０' and <= '９' ? (char)(c - '０' + '0') : c;

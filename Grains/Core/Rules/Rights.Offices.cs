@@ -12,7 +12,7 @@ public static partial class Rights
 
     /// <summary>Whether an officer moderates on a node: secretary, deputy, organisation, publicity; a group leader on the group.</summary>
     public static Refusal? AskOfficer(Actor actor, string nodePath) =>
-        actor.Offices.Any(o => Moderates(o.Role) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.OfficerOnly;
+        actor.Offices.Any(o => Moderates(o.Role) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : RightRefusals.OfficerOnly;
 
     /// <summary>Calls gatherings for the node by virtue of a post: an officer who moderates there, or the 运营官.</summary>
     public static bool Convenes(Actor actor, string nodePath) =>
@@ -26,12 +26,12 @@ public static partial class Rights
     {
         var own = actor.Memberships.FirstOrDefault(m => m.Path == nodePath);
         var terms = own?.Terms ?? MembershipTerms.None;
-        return terms.HasFlag(MembershipTerms.Suspended) ? Rulebook.VirtualSuspended
-            : terms.HasFlag(MembershipTerms.MustSign) ? Rulebook.VirtualSign
+        return terms.HasFlag(MembershipTerms.Suspended) ? RightRefusals.VirtualSuspended
+            : terms.HasFlag(MembershipTerms.MustSign) ? RightRefusals.VirtualSign
             : terms.HasFlag(MembershipTerms.MaySummon) ? null
             : Convenes(actor, nodePath) ? null
-            : own is { Kind: MembershipKind.Virtual or MembershipKind.Life } ? Rulebook.VirtualSummon
-            : Rulebook.OfficerOnly;
+            : own is { Kind: MembershipKind.Virtual or MembershipKind.Life } ? RightRefusals.VirtualSummon
+            : RightRefusals.OfficerOnly;
     }
 
     public static readonly Role[] CommitteeRoles =
@@ -47,15 +47,15 @@ public static partial class Rights
 
     /// <summary>Null: nothing stands between the member and a session of the node. Else the text to sign first.</summary>
     public static Refusal? AskSigned(Actor actor, string nodePath) =>
-        actor.Memberships.Any(m => m.Path == nodePath && m.Terms.HasFlag(MembershipTerms.MustSign)) ? Rulebook.VirtualSign : null;
+        actor.Memberships.Any(m => m.Path == nodePath && m.Terms.HasFlag(MembershipTerms.MustSign)) ? RightRefusals.VirtualSign : null;
 
     /// <summary>Whether an officer may see how the hub itself runs: one who moderates at the root of the tree.</summary>
     public static Refusal? AskOperator(Actor actor) =>
-        actor.Offices.Any(static o => Moderates(o.Role) && IsRoot(o.Path)) ? null : Rulebook.OperatorOnly;
+        actor.Offices.Any(static o => Moderates(o.Role) && IsRoot(o.Path)) ? null : RightRefusals.OperatorOnly;
 
     /// <summary>Whether an officer sets policies that hold for the whole organisation: the root's secretary.</summary>
     public static Refusal? AskPolicy(Actor actor) =>
-        actor.Offices.Any(static o => o.Role == Role.Secretary && IsRoot(o.Path)) ? null : Rulebook.PolicyOnly;
+        actor.Offices.Any(static o => o.Role == Role.Secretary && IsRoot(o.Path)) ? null : RightRefusals.PolicyOnly;
 
     /// <summary>
     /// Whether an officer answers the consultations of a node: its committee alone. An office above it opens nothing,
@@ -73,7 +73,7 @@ public static partial class Rights
     /// deputy or organisation officer of the node or of one above it.
     /// </summary>
     public static Refusal? AskPersonnel(Actor actor, string nodePath) =>
-        actor.Offices.Any(o => KeepsFiles(o.Role) && !OutsideTree.IsOutside(o.Path) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.PersonnelOnly;
+        actor.Offices.Any(o => KeepsFiles(o.Role) && !OutsideTree.IsOutside(o.Path) && nodePath.StartsWith(o.Path, StringComparison.Ordinal)) ? null : RightRefusals.PersonnelOnly;
 
     /// <summary>
     /// Whether an officer decides about a node from above: secretary, deputy or organisation officer of a node above
@@ -81,7 +81,7 @@ public static partial class Rights
     /// </summary>
     public static Refusal? AskSuperior(Actor actor, string nodePath) =>
         actor.Offices.Any(o => KeepsFiles(o.Role) && o.Path.Length < nodePath.Length && nodePath.StartsWith(o.Path, StringComparison.Ordinal))
-            ? null : Rulebook.SuperiorOnly;
+            ? null : RightRefusals.SuperiorOnly;
 
     /// <summary>
     /// Whether an officer may appoint to and dismiss from a post of a node: the organisation above it, and for posts

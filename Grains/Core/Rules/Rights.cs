@@ -19,13 +19,13 @@ public static partial class Rights
     public static Refusal? Ask(Belonging place, Right right) => place.Kind switch
     {
         MembershipKind.Home => AskHome(place, right),
-        MembershipKind.Seat => right is Right.Attend or Right.AskQuestions ? null : Rulebook.RightSeat,
-        MembershipKind.Card => IsVoting(right) && place.Category == Category.Full ? Rulebook.RightCard
+        MembershipKind.Seat => right is Right.Attend or Right.AskQuestions ? null : RightRefusals.Seat,
+        MembershipKind.Card => IsVoting(right) && place.Category == Category.Full ? RightRefusals.Card
             : right == Right.PayDuesHere && IsPartyMember(place.Category) ? null
             : AskHome(place, right),
         _ => right == Right.Attend ? null
-            : IsVoting(right) ? Rulebook.RightInformal
-            : right == Right.PayDuesHere ? Rulebook.RightDuesAtHome
+            : IsVoting(right) ? RightRefusals.Informal
+            : right == Right.PayDuesHere ? RightRefusals.DuesAtHome
             : AskHome(place, right),
     };
 
@@ -33,7 +33,7 @@ public static partial class Rights
     public static Refusal? Ask(Belonging place, Electorate electorate) => electorate switch
     {
         Electorate.Everyone => null,
-        Electorate.Members => IsPartyMember(place.Category) ? null : Rulebook.RightNotMember,
+        Electorate.Members => IsPartyMember(place.Category) ? null : RightRefusals.NotMember,
         _ => Ask(place, Right.Vote),
     };
 
@@ -70,14 +70,14 @@ public static partial class Rights
         return right switch
         {
             Right.AskQuestions => null,
-            Right.Attend => AttendsByInvitation(category) ? Rulebook.RightInvitedOnly : null,
-            Right.EarnPoints => category is Category.SeatHolder or Category.Guest or Category.Instructor ? Rulebook.RightNotMember : null,
-            Right.Suggest => category is Category.SeatHolder or Category.Guest ? Rulebook.RightNotMember : null,
+            Right.Attend => AttendsByInvitation(category) ? RightRefusals.InvitedOnly : null,
+            Right.EarnPoints => category is Category.SeatHolder or Category.Guest or Category.Instructor ? RightRefusals.NotMember : null,
+            Right.Suggest => category is Category.SeatHolder or Category.Guest ? RightRefusals.NotMember : null,
             Right.RaiseMotion => category is Category.Full or Category.Probationary ? null
-                : category is Category.SeatHolder or Category.Guest ? Rulebook.RightNotMember
-                : Rulebook.RightSuggestOnly,
-            Right.PayDuesHere => !IsPartyMember(category) ? Rulebook.RightNotMember
-                : relation is Relation.Registered or Relation.ActivityCard ? null : Rulebook.RightRelationElsewhere,
+                : category is Category.SeatHolder or Category.Guest ? RightRefusals.NotMember
+                : RightRefusals.SuggestOnly,
+            Right.PayDuesHere => !IsPartyMember(category) ? RightRefusals.NotMember
+                : relation is Relation.Registered or Relation.ActivityCard ? null : RightRefusals.RelationElsewhere,
             _ => AskVoting(place),
         };
     }
@@ -89,9 +89,9 @@ public static partial class Rights
 
     private static Refusal? AskVoting(Belonging place) => place.Category switch
     {
-        Category.Full => place.Relation == Relation.Registered || place.Granted ? null : Rulebook.RightRelationElsewhere,
-        Category.Probationary => Rulebook.RightProbationary,
-        Category.Disciplined => Rulebook.RightDisciplined,
-        _ => Rulebook.RightNotMember,
+        Category.Full => place.Relation == Relation.Registered || place.Granted ? null : RightRefusals.RelationElsewhere,
+        Category.Probationary => RightRefusals.Probationary,
+        Category.Disciplined => RightRefusals.Disciplined,
+        _ => RightRefusals.NotMember,
     };
 }

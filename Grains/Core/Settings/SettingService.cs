@@ -111,9 +111,9 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
 
             var typed = edit.Value.Trim();
             var value = typed.Length == 0 ? null : it.Setting.Check(typed);
-            if ((it.Setting.Applies == Applies.OnServer || it.Value.Source < SettingSource.Console ? Rulebook.SettingLocked
-                : edit.Seen != history.PositionOf(edit.Key) ? Rulebook.SettingChanged
-                : typed.Length > 0 && value is (null or Setting.Hidden) ? Rulebook.SettingValue
+            if ((it.Setting.Applies == Applies.OnServer || it.Value.Source < SettingSource.Console ? SettingRefusals.Locked
+                : edit.Seen != history.PositionOf(edit.Key) ? SettingRefusals.Changed
+                : typed.Length > 0 && value is (null or Setting.Hidden) ? SettingRefusals.Value
                 : null) is { } refusal)
             {
                 return refusal;
@@ -130,7 +130,7 @@ public sealed class SettingService(IEnumerable<Section> sections, ServerSettings
         // What is saved here must never keep a hub from starting.
         return saved.Count == 0 ? Rulebook.NotFound
             : saved.Select(it => SectionOf(it.Setting)).Distinct().All(section => Starts(section, console)) ? history.Add(saved, by, now)
-            : Rulebook.SettingIncomplete;
+            : SettingRefusals.Incomplete;
     }
 
     private bool Starts(Section section, Dictionary<string, string> console) => section.Accepts(

@@ -56,7 +56,7 @@ public sealed class DeskService(CommandRunner commands, HubDatabase database, IE
         Matter[] line = asked.Kind == MatterKind.Sealed ? []
             : [.. (await Waiting(by, now, default)).Where(it => it.Node == asked.Node && it.Matter.Kind == asked.Kind).Select(static it => it.Matter)];
         var due = line.Min(static it => it.Due);
-        if ((asked.Days is < 0 or > DaysMost ? Rulebook.PutOffDays : line is [] ? Rulebook.NotFound : asked.Days > 0 && due <= now ? Rulebook.PutOffLate : null) is { } refusal)
+        if ((asked.Days is < 0 or > DaysMost ? WorklistRefusals.PutOffDays : line is [] ? Rulebook.NotFound : asked.Days > 0 && due <= now ? WorklistRefusals.PutOffLate : null) is { } refusal)
         {
             return refusal;
         }

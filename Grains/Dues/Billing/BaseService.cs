@@ -23,8 +23,8 @@ public sealed class BaseService(CommandRunner commands, HubDatabase database, Du
 
         var entered = asked is { Income: { } kind, Since: { } since }
             ? new DuesBase(member, since.FirstOfMonth(), kind, Pricing.IsFlat(kind) ? 0 : asked.Fen ?? -1, asked.Currency ?? Money.Currency, by.Name, now) : null;
-        return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today) ? Rulebook.DuesBase
-            : member == by.Member && IsNew(account, entered) ? Rulebook.DuesOwnBase
+        return entered is null || !Pricing.IsValid(entered, account.Map.PolicyOf(account.ThisMonth), account.Today) ? DuesRefusals.Base
+            : member == by.Member && IsNew(account, entered) ? DuesRefusals.OwnBase
             : Enter([account], [entered]).Then(await directory.TellDesks(account.Map, account.Payer.Node)).Audit(DuesActions.Base, "");
     });
 

@@ -113,9 +113,9 @@ public sealed partial class BaseSheet(
         }
 
         var read = new DuesBase(person!.Id, since!.Value.FirstOfMonth(), kind, fen, currency, officer.Name, now);
-        if (Check(Pricing.IsValid(read, policy, today), "base", null, Rulebook.DuesBase.Zh, Rulebook.DuesBase.En)
+        if (Check(Pricing.IsValid(read, policy, today), "base", null, DuesRefusals.Base.Zh, DuesRefusals.Base.En)
             && Check(read.Member != officer.Member || !BaseService.IsNew(officersBases, read),
-                "own-base", Base, Rulebook.DuesOwnBase.Zh, Rulebook.DuesOwnBase.En)
+                "own-base", Base, DuesRefusals.OwnBase.Zh, DuesRefusals.OwnBase.En)
             && Check(_seen.Add((read.Member, read.Since)), "person-twice", null, "同一个人、同一个月份出现了两次。", "This person appears twice for the same month."))
         {
             Bases.Add(read);

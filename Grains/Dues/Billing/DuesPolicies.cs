@@ -26,9 +26,9 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
         {
             Source.Length: > 0 and <= DuesService.NoteMost, FarmerFen: >= 20 and <= 100, LeastFen: >= 1 and <= 100, RemitPercent: >= 0 and <= 100,
             ReportMonth: >= 1 and <= 12, BaseYears: >= 1 and <= 30, VoucherYears: >= 10 and <= 100,
-        } || policy.Since <= calendar.DateOf(now) ? Rulebook.DuesPolicy
-            : !AccountRule.AreValid(policy.Accounts ?? [], before[^1].Accounts ?? []) ? Rulebook.FundsAccounts
-            : policy.Version != before.Count ? Rulebook.FundsState
+        } || policy.Since <= calendar.DateOf(now) ? DuesRefusals.Policy
+            : !AccountRule.AreValid(policy.Accounts ?? [], before[^1].Accounts ?? []) ? FundsRefusals.Accounts
+            : policy.Version != before.Count ? FundsRefusals.State
             : new Changes().Must($"insert into dues_policy (version, body) values ({policy.Version}, {JsonSerializer.Serialize(policy)})")
                 .Must(Billing.Again(calendar.DateOf(now).FirstOfMonth())).Audit(DuesActions.Policy, "", $"{policy.Version}");
     });
@@ -36,7 +36,7 @@ public sealed class DuesPolicies(CommandRunner commands, BooksDirectory director
     public async Task<Refusal?> SetRate(Actor by, SetExchangeRate asked) => await AskMaySet(by) ?? await commands.Run(by.Member, asked.RequestId, $"rate {asked.Month:O} {asked.Millionths}", now =>
         Task.FromResult(
             asked is not { Month: { Year: >= 2000 } month, Millionths: > 0 and <= 1_000_000_000, Currency: not Money.Currency } || !Pricing.IsCurrency(asked.Currency)
-            || month > calendar.DateOf(now).EndOfMonth(1) ? Rulebook.DuesRate
+            || month > calendar.DateOf(now).EndOfMonth(1) ? DuesRefusals.Rate
             : new Changes().Must($"""
                 insert into dues_rate (currency, month, millionths, at) values ({asked.Currency}, {month.FirstOfMonth()}, {asked.Millionths}, {now})
                 on conflict (currency, month) do update set millionths = excluded.millionths

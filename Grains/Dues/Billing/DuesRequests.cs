@@ -69,12 +69,12 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
 
         if (await IdentityLock.IsOn(database, by.Member))
         {
-            return Rulebook.DuesLocked;
+            return DuesRefusals.Locked;
         }
 
         if (await accounts.Load(by.Member, now) is not { Home: { } home } account || (account.Months.Count == 0 && by.Relation != Relation.ActivityCard))
         {
-            return Rulebook.DuesNothing;
+            return DuesRefusals.Nothing;
         }
 
         if (kind == DuesRequestKind.OwnCash && !(await directory.RightsOf(by)).Serves(home.Id))
@@ -90,8 +90,8 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
             request = request with { Kind = kind, Note = "" };
         }
 
-        refusal ??= PlainText.CodePoints(request.Note) > DuesService.NoteMost || (kind == DuesRequestKind.Relief && request.Note.Length == 0) ? Rulebook.DuesNote
-            : account.Requests.Exists(it => it.Kind == kind && it.DecidedAt is null && it.Receipt == request.Receipt) ? Rulebook.DuesAsked
+        refusal ??= PlainText.CodePoints(request.Note) > DuesService.NoteMost || (kind == DuesRequestKind.Relief && request.Note.Length == 0) ? DuesRefusals.Note
+            : account.Requests.Exists(it => it.Kind == kind && it.DecidedAt is null && it.Receipt == request.Receipt) ? DuesRefusals.Asked
             : null;
         if (refusal is not null)
         {
@@ -116,8 +116,8 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         var answer = PlainText.Clean(asked.Answer);
         var needsAnswer = asked.Grant == false || request.Kind is DuesRequestKind.Case or DuesRequestKind.Dispute;
         var refusal = asked.Grant is null ? Rulebook.Invalid
-            : request.DecidedAt is not null ? Rulebook.FundsState
-            : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0) ? Rulebook.DuesNote
+            : request.DecidedAt is not null ? FundsRefusals.State
+            : PlainText.CodePoints(answer) > DuesService.NoteMost || (needsAnswer && answer.Length == 0) ? DuesRefusals.Note
             : null;
         if (refusal is not null)
         {
@@ -173,7 +173,7 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         var (refusal, bill) = DuesService.Bill(account, request.Until, request.Fen, 0, "");
         if (refusal is not null || account.Home is not { } home || account.Map.Books(home.Id) is not { } books)
         {
-            return refusal ?? Rulebook.DuesNothing;
+            return refusal ?? DuesRefusals.Nothing;
         }
 
         var channel = bill.Total() == 0 ? PayChannel.Credit : PayChannel.Cash;
@@ -195,26 +195,26 @@ public sealed class DuesRequests(CommandRunner commands, HubDatabase database, D
         {
             case DuesRequestKind.Base:
                 it = it with { Since = since, Income = asked.Income, Fen = asked.Income is { } kind && Pricing.IsFlat(kind) ? 0 : asked.Fen, Currency = asked.Currency ?? Money.Currency };
-                return (it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today) ? null : Rulebook.DuesBase, it);
+                return (it.Income is not null && Pricing.IsValid(it.ToBase("", it.At), policy, account.Today) ? null : DuesRefusals.Base, it);
             case DuesRequestKind.OwnCash:
                 var (unpayable, bill) = DuesService.Bill(account, since, asked.Fen, 0, "");
                 return unpayable is not null ? (unpayable, it)
                     : (null, it with { Since = bill.Lines[0].Month, Until = since, Fen = asked.Fen, Note = "" });
             case DuesRequestKind.Abroad when !policy.AbroadRests:
-                return (Rulebook.DuesAbroad, it);
+                return (DuesRefusals.Abroad, it);
             case DuesRequestKind.Relief or DuesRequestKind.Abroad:
                 var relief = it.Kind == DuesRequestKind.Relief;
                 return asked.Months is not { } months || months < 1 || months > (relief ? ReliefMonthsMost : AbroadMonthsMost) || (relief && asked.Quarters is not (>= 0 and <= 3))
                     || since < account.ThisMonth.AddYears(-1) || since > account.ThisMonth.AddYears(1)
-                    ? (Rulebook.DuesPeriod, it) : (null, it with { Since = since, Until = since.AddMonths(months - 1), Quarters = relief ? asked.Quarters!.Value : 0 });
+                    ? (DuesRefusals.Period, it) : (null, it with { Since = since, Until = since.AddMonths(months - 1), Quarters = relief ? asked.Quarters!.Value : 0 });
             case DuesRequestKind.Late:
                 return account.Overdue.Any(month => account.StateOf(month) == DuesState.NeedsConsent)
-                    ? (null, it with { Since = account.Overdue.First().Month, Until = account.Overdue.Last().Month }) : (Rulebook.DuesNothing, it);
+                    ? (null, it with { Since = account.Overdue.First().Month, Until = account.Overdue.Last().Month }) : (DuesRefusals.Nothing, it);
             case DuesRequestKind.Dispute:
                 return await receipts.Find(asked.Receipt) is not { } receipt || receipt.Member != it.Member ? (Rulebook.NotFound, it)
-                    : (receipt.DisputeUntil >= it.At ? null : Rulebook.DuesDispute, it with { Receipt = receipt.Id, Barred = receipt.EnteredBy, Desk = receipt.Node });
+                    : (receipt.DisputeUntil >= it.At ? null : DuesRefusals.Dispute, it with { Receipt = receipt.Id, Barred = receipt.EnteredBy, Desk = receipt.Node });
             default:
-                return (account.Granted(it.Kind, account.ThisMonth) is null ? null : Rulebook.DuesAsked, it);
+                return (account.Granted(it.Kind, account.ThisMonth) is null ? null : DuesRefusals.Asked, it);
         }
     }
 }

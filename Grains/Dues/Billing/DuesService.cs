@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Dapper;
 using Grains.Organisation;
+using Grains.Registry;
 using Storage;
 using Storage.Queries;
 
@@ -82,7 +83,7 @@ public sealed class DuesService(
     /// <param name="origin">Where the member is signed in, which is where they have to come back to.</param>
     public async Task<(Refusal?, Checkout?)> Pay(Actor by, PayDues asked, string payerAddress, string origin = "") =>
         asked.Host is not null && !HostsOf(by).Contains(asked.Host) ? (Rulebook.NotFound, null)
-        : await IsLocked(by) ? (Rulebook.DuesLocked, null)
+        : await IsLocked(by) ? (DuesRefusals.Locked, null)
         : await orders.Place(
             by.Member, asked.Channel, asked.Host, it => Bill(it, asked.UpTo, asked.Fen, asked.Extra, asked.Note), id => $"{origin}{DuesAccounts.Path}?order={id}", payerAddress);
 
@@ -91,11 +92,11 @@ public sealed class DuesService(
     {
         if (await IsLocked(by))
         {
-            return (Rulebook.DuesLocked, null);
+            return (DuesRefusals.Locked, null);
         }
 
         var link = new PayLink(Ids.New(""), clock.Now().AddHours(24));
-        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0 ? (Rulebook.DuesNothing, null)
+        return (await accounts.Load(by.Member, clock.Now()))!.BillUpTo(asked.UpTo).Total() == 0 ? (DuesRefusals.Nothing, null)
             : (await commands.Run(new Changes().Must($"""
                 insert into dues_link (member, sha256, last_month, expires_at) values ({by.Member}, {Hash(link.Token)}, {asked.UpTo}, {link.ExpiresAt})
                 on conflict (member) do update set sha256 = excluded.sha256, last_month = excluded.last_month, expires_at = excluded.expires_at
@@ -107,7 +108,7 @@ public sealed class DuesService(
         if (await LinkOf(asked) is not { } link || await accounts.Load(link.Member, clock.Now()) is not { Home: { } home } account
             || account.BillUpTo(link.LastMonth).Total() is not (> 0 and var fen))
         {
-            return (Rulebook.DuesLink, null);
+            return (DuesRefusals.Link, null);
         }
 
         var (name, payee) = (account.Payer.Name, PayeeOf(account.Map, home.Id, host: false)!);
@@ -117,7 +118,7 @@ public sealed class DuesService(
 
     public async Task<(Refusal?, Checkout?)> PayByLink(UsePayLink asked, string payerAddress, string origin) => await LinkOf(asked) is { } link
         ? await orders.Place(link.Member, asked.Channel, null, it => Bill(it, link.LastMonth, asked.Fen, 0, ""), _ => $"{origin}/pay", payerAddress)
-        : (Rulebook.DuesLink, null);
+        : (DuesRefusals.Link, null);
 
     /// <summary>With <see cref="LookAtGifts"/>, the only way for an officer to see a base or a named amount. Nothing is shown unless the look is on record.</summary>
     public async Task<(Refusal?, PayerView?)> Look(Actor by, string member)
@@ -173,7 +174,7 @@ public sealed class DuesService(
 
         if (member == by.Member)
         {
-            return Rulebook.DuesOwnCash;
+            return CardRefusals.DuesOwnCash;
         }
 
         var (id, (refusal, bill)) = (Orders.NewId(), Bill(account, asked.UpTo, asked.Fen, asked.Extra, asked.Note));
@@ -188,11 +189,11 @@ public sealed class DuesService(
     internal static (Refusal?, DuesBill) Bill(DuesAccount account, DateOnly? upTo, long? shown, long? extra, string? note)
     {
         var bill = account.BillUpTo(upTo) with { Extra = extra ?? 0, Note = PlainText.Clean(note) };
-        var refusal = shown is null || bill.Extra is < 0 or > ExtraMost ? Rulebook.DuesAmount
-            : PlainText.CodePoints(bill.Note) > NoteMost || bill is { Extra: >= DuesBill.CentreLeast, Note: "" } ? Rulebook.DuesNote
-            : bill is { Lines: [], Extra: 0 } && account.Overdue.Any(it => it.Month <= upTo) ? Rulebook.DuesConsent
-            : bill is { Lines: [], Extra: 0 } || account.HasEnded ? Rulebook.DuesNothing
-            : bill.Total() != shown ? Rulebook.DuesChanged
+        var refusal = shown is null || bill.Extra is < 0 or > ExtraMost ? DuesRefusals.Amount
+            : PlainText.CodePoints(bill.Note) > NoteMost || bill is { Extra: >= DuesBill.CentreLeast, Note: "" } ? DuesRefusals.Note
+            : bill is { Lines: [], Extra: 0 } && account.Overdue.Any(it => it.Month <= upTo) ? DuesRefusals.Consent
+            : bill is { Lines: [], Extra: 0 } || account.HasEnded ? DuesRefusals.Nothing
+            : bill.Total() != shown ? DuesRefusals.Changed
             : null;
         return (refusal, bill);
     }

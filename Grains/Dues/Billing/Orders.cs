@@ -44,7 +44,7 @@ public sealed class Orders(
     public async Task<(Refusal? Refusal, PayChannel Channel)> TakeCallback(string id, ProviderMessage callback) =>
         await Find(id) is { } order && await merchants.Call(order.Books, order.Channel, it => Task.FromResult(it.ReadCallback(callback))) is { } trade && trade.Order == id
             ? (await Settle(trade), order.Channel)
-            : (Rulebook.DuesCallback, default);
+            : (DuesRefusals.Callback, default);
 
     /// <summary>The payer's browser is back. That proves nothing, but it is a good moment to ask the provider.</summary>
     public async Task Check(string member)
@@ -69,14 +69,14 @@ public sealed class Orders(
             var now = clock.Now();
             if (await accounts.Load(member, now) is not { Home: { } home } account || account.Map.Books(host ?? home.Id) is not { Id: var books })
             {
-                return (Rulebook.DuesNothing, null);
+                return (DuesRefusals.Nothing, null);
             }
 
             var (refusal, bill) = billOf(account);
             var order = new Order(NewId(), member, books, host ?? home.Id, channel ?? PayChannel.Cash, bill.Total(), bill.ToJson(), OrderState.Open, now);
             if (refusal is not null || (order.Fen > 0 && !merchants.ChannelsOf(books).Contains(order.Channel)))
             {
-                return (refusal ?? Rulebook.DuesChannel, null);
+                return (refusal ?? DuesRefusals.Channel, null);
             }
 
             if (await OpenOf(member) is { } open)
@@ -89,7 +89,7 @@ public sealed class Orders(
                 switch (await Query(open, close: true))
                 {
                     case OrderState.Paid: return (null, new Checkout(open.Id, null));
-                    case OrderState.Open: return (Rulebook.DuesProvider, null);
+                    case OrderState.Open: return (DuesRefusals.Provider, null);
                     default: continue;
                 }
             }
@@ -158,14 +158,14 @@ public sealed class Orders(
             return (null, new Checkout(order.Id, page));
         }
 
-        var refusal = !Uri.TryCreate(page, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("https" or "http") ? Rulebook.DuesProvider
+        var refusal = !Uri.TryCreate(page, UriKind.Absolute, out var parsed) || parsed.Scheme is not ("https" or "http") ? DuesRefusals.Provider
             : await commands.Run(new Changes().May($"update dues_order set url = {url} where id = {order.Id}").Tell(order.Member, DuesAccounts.Place, order.Member));
         // The callback can be faster than the answer, and so can the member's other phone.
         return (await Find(order.Id))!.State switch
         {
             OrderState.Paid => (null, new Checkout(order.Id, null)),
             OrderState.Open when refusal is null => (null, new Checkout(order.Id, page)),
-            _ => (refusal ?? Rulebook.DuesChanged, null),
+            _ => (refusal ?? DuesRefusals.Changed, null),
         };
     }
 

@@ -75,13 +75,13 @@ public sealed class Receipts(HubDatabase database, DuesAccounts accounts, BooksD
     {
         if (await Find(id) is not { VoidedAt: null } receipt || await accounts.Load(receipt.Member, now) is not { } account)
         {
-            return Rulebook.FundsState;
+            return FundsRefusals.State;
         }
 
         var bill = receipt.Covers;
         if (bill.Lines.Any(it => account.Months.GetValueOrDefault(it.Month)?.Paid != it.Fen + (it.PaidBefore ?? 0)))
         {
-            return Rulebook.DuesVoidOrder;
+            return DuesRefusals.VoidOrder;
         }
 
         var covered = new Changes();
@@ -92,7 +92,7 @@ public sealed class Receipts(HubDatabase database, DuesAccounts accounts, BooksD
             if (balances.Of(part.Key, FundSource.Dues) < part.Sum(static it => it.Fen)
                 || (part.Key == receipt.Books && bill.Extra >= DuesBill.CentreLeast && -balances.On(FundAccount.HeldForCentre) < bill.Extra))
             {
-                return Rulebook.FundsShort;
+                return FundsRefusals.Short;
             }
 
             covered.Then(balances.StaysCovered(part.Key, FundSource.Dues));

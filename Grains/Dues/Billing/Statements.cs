@@ -19,7 +19,7 @@ public sealed class Statements(
 
     /// <summary>Fetches what is outstanding now, and today's lines so far from providers that offer them.</summary>
     public async Task<Refusal?> Fetch(Actor by, string books) =>
-        !(await directory.RightsOf(by)).Serves(books) ? Rulebook.NotFound : await CatchUp($"books = {books}", includingToday: true) ? null : Rulebook.DuesStatementLate;
+        !(await directory.RightsOf(by)).Serves(books) ? Rulebook.NotFound : await CatchUp($"books = {books}", includingToday: true) ? null : DuesRefusals.StatementLate;
 
     internal Task FetchDue() => CatchUp($"day < {calendar.DateOf(clock.Now())} and next_at <= {clock.Now()}", includingToday: false);
 

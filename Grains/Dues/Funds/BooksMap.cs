@@ -89,7 +89,7 @@ public sealed class FundRights(Actor by, BooksMap map, ILookup<string, string> s
     public bool Locked => locked;
 
     /// <summary>The answer to a command that these rights do not allow.</summary>
-    public Refusal Denied => locked ? Rulebook.DuesLocked : Rulebook.NotFound;
+    public Refusal Denied => locked ? DuesRefusals.Locked : Rulebook.NotFound;
 
     public BooksMap Map => map;
 

@@ -38,10 +38,10 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
         var rights = await directory.RightsOf(by);
         var (map, month, balances) = (rights.Map, calendar.DateOf(now).FirstOfMonth(), asked.Balances ?? []);
         return !rights.Serves(node) ? rights.Denied
-            : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? Rulebook.FundsLevel
-            : committee.FirstMonth is not null ? Rulebook.FundsTwice
-            : asked.FirstMonth?.FirstOfMonth() is not { } first || first < month.AddMonths(-MonthsBackMost) || first > month.AddYears(1) ? Rulebook.FundsFirstMonth
-            : !balances.All(it => it is { Source: not null, Fen: >= 0 and <= Money.Most } && map.Committee(it.Node) == committee) ? Rulebook.DuesAmount
+            : map.Find(node) is not { MayKeepBooks: true, DissolvedAt: null } committee ? FundsRefusals.Level
+            : committee.FirstMonth is not null ? FundsRefusals.Twice
+            : asked.FirstMonth?.FirstOfMonth() is not { } first || first < month.AddMonths(-MonthsBackMost) || first > month.AddYears(1) ? FundsRefusals.FirstMonth
+            : !balances.All(it => it is { Source: not null, Fen: >= 0 and <= Money.Most } && map.Committee(it.Node) == committee) ? DuesRefusals.Amount
             : Opening(node, first, balances.Select(it => it! with { Node = map.Branch(it.Node)!.Id }), now)
                 .Must(Billing.Again(first < month ? first : month)).Then(await directory.TellDesks(map, node)).Audit(FundActions.Open, "");
     });
@@ -57,9 +57,9 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
         var books = await BooksState.ReadOwn(database, rights.Map, node);
         return asked is not { Month: { } day, Cash: { } cash } ? Rulebook.Invalid
             : day >= books.FirstMonth && day < books.OpenMonth ? new Changes()
-            : day.FirstOfMonth() != books.OpenMonth ? Rulebook.FundsMonth
+            : day.FirstOfMonth() != books.OpenMonth ? FundsRefusals.Month
             : await Obstacle(books, now) is { } obstacle ? obstacle
-            : cash != books.Balances.On(FundAccount.Cash) ? Rulebook.FundsCash
+            : cash != books.Balances.On(FundAccount.Cash) ? FundsRefusals.Cash
             : books.Claim().Then(await Freeze(database, node, books.OpenMonth, by.Name, now))
                 .Then(await directory.TellDesks(rights.Map, node)).Audit(FundActions.Close, "", $"{day:yyyy-MM}");
     });
@@ -95,13 +95,13 @@ public sealed class Closing(CommandRunner commands, HubDatabase database, BooksD
     {
         var next = books.OpenMonth.AddMonths(1);
         var end = calendar.At(next, TimeOnly.MinValue);
-        return now < end ? Rulebook.FundsMonth
-            : await database.First<string>($"select id from dues_order where books = {books.Id} and state in ('Open', 'Unmatched') and at < {end} limit 1") is not null ? Rulebook.FundsUnclear
+        return now < end ? FundsRefusals.Month
+            : await database.First<string>($"select id from dues_order where books = {books.Id} and state in ('Open', 'Unmatched') and at < {end} limit 1") is not null ? FundsRefusals.Unclear
             : await database.First<string>($"""
                 select channel from statement_due where books = {books.Id} and day < {next}
                 union all select channel from statement_line where books = {books.Id} and state in ('OnlyHub', 'Differs') and day < {next} limit 1
-                """) is not null ? Rulebook.FundsStatements
-            : await OwesOtherBooks(books) ? Rulebook.FundsUnsettled
+                """) is not null ? FundsRefusals.Statements
+            : await OwesOtherBooks(books) ? FundsRefusals.Unsettled
             : null;
     }
 

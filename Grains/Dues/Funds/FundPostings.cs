@@ -50,7 +50,7 @@ public sealed class FundPostings(HubDatabase database, FundQueries queries, Rece
             case FundKind.Spend:
                 return await PayOut(it.Account!.Value, it.Subject);
             case FundKind.Allocate or FundKind.Return or FundKind.Remit when it.Target is not null && books.Map.Books(it.Target) is null:
-                return Rulebook.FundsNoBooks;
+                return FundsRefusals.NoBooks;
             case FundKind.Allocate or FundKind.Return or FundKind.Remit:
                 return (it.Target is null ? new Changes() : Receiver().Move(fen, InTransit, Unconfirmed, books.Map.Books(it.Target)!.Id, holder: it.Target, source: it.Source).Post())
                     .May($"update fund_entry set state = 'Done' where id = {it.Subject ?? ""} and kind = 'Ask' and state = 'Pending' and node = {it.Target ?? ""}")
@@ -66,18 +66,18 @@ public sealed class FundPostings(HubDatabase database, FundQueries queries, Rece
                 return balances.Unchanged(Cash, it.Node).Then(Move(Bank, Cash))
                     .May($"update dues_receipt set banked_at = {now} where node = {it.Node} and channel = 'Cash' and banked_at is null and voided_at is null");
             case FundKind.Reverse:
-                return await queries.Entry(it.Subject) is not { State: FundState.Done } wrong ? Rulebook.FundsState : new Changes()
+                return await queries.Entry(it.Subject) is not { State: FundState.Done } wrong ? FundsRefusals.State : new Changes()
                     .Must($"update fund_entry set state = 'Reversed' where id = {wrong.Id} and state = 'Done'")
                     .Then(wrong.Kind == FundKind.Spend ? Move(Bank, it.Account!.Value) : await PayOut(it.Account!.Value));
             case FundKind.Void:
                 return await receipts.Void(it.Subject, now);
             case FundKind.Refund or FundKind.Keep:
-                return await orders.Find(it.Subject) is not { State: OrderState.Unmatched } order ? Rulebook.FundsState : new Changes()
+                return await orders.Find(it.Subject) is not { State: OrderState.Unmatched } order ? FundsRefusals.State : new Changes()
                     .Must($"update dues_order set state = 'Resolved' where id = {order.Id} and state = 'Unmatched'").Tell(order.Member, DuesAccounts.Place, order.Member)
                     .Then(it.Kind == FundKind.Refund ? Refunds.Queue($"R{order.Id}", order.Id, fen, now)
                         : new Voucher(it.Id, order.Books, calendar.DateOf(now), MemoOf(it)).Move(fen, HeldForPayer, Other).PostFor(order.Member, now));
             case FundKind.Adjust:
-                return await queries.OpenLine(books.Map, books.Id, it.Subject) is not { } line || line.Booked - line.Fen != fen ? Rulebook.FundsState : new Changes()
+                return await queries.OpenLine(books.Map, books.Id, it.Subject) is not { } line || line.Booked - line.Fen != fen ? FundsRefusals.State : new Changes()
                     .Must($"update statement_line set state = 'Resolved' where books = {line.Books} and id = {it.Subject} and state = {line.State}")
                     .Then(it.Account == Fees && fen > 0 && line.Books == books.Id ? await PayOut(Fees, from: Clearing)
                         : new Voucher(it.Id, line.Books, calendar.DateOf(now), MemoOf(it)).Move(fen, it.Account!.Value, Clearing).Post());
@@ -98,8 +98,8 @@ public sealed class FundPostings(HubDatabase database, FundQueries queries, Rece
             // Providers take their fees a day later, and that must not push the balance below zero.
             var fees = (it.Node, it.Source, from) == (books.Id, FundSource.Dues, Bank) ? Money.Share(Math.Max(0, balances.On(Clearing)), FeePercentMost, 100) : 0;
             var (balance, chosen) = (balances.Of(it.Node, it.Source) - fees, earmarked.Find(one => one.Id == allocation && one.Account == use));
-            return fen > balance || fen > chosen?.Left ? Rulebook.FundsShort
-                : chosen is null && (allocation is not null || fen > balance - earmarked.Sum(static one => one.Left)) ? Rulebook.FundsEarmarked
+            return fen > balance || fen > chosen?.Left ? FundsRefusals.Short
+                : chosen is null && (allocation is not null || fen > balance - earmarked.Sum(static one => one.Left)) ? FundsRefusals.Earmarked
                 : Move(use, from).Then(balances.StaysCovered(it.Node, it.Source));
         }
     }

@@ -19,7 +19,7 @@ public sealed class FundService(
 
         if (asked.Kind is not { } kind || await BooksState.Read(database, rights.Map, node) is not { } books)
         {
-            return asked.Kind is null ? Rulebook.Invalid : Rulebook.FundsNoBooks;
+            return asked.Kind is null ? Rulebook.Invalid : FundsRefusals.NoBooks;
         }
 
         var needs = kind is FundKind.Income or FundKind.Deposit or FundKind.Wages or FundKind.Settle or FundKind.Centre or FundKind.Present ? FundSigner.Nobody
@@ -28,9 +28,9 @@ public sealed class FundService(
             Ids.New("e-"), kind, FundState.Pending, rights.Map.Branch(node)!.Id, asked.Source ?? FundSource.Dues, 0, PlainText.Clean(asked.Memo), PlainText.Clean(asked.Document),
             by.Member, by.Name, now, needs));
         var needsMemo = kind == FundKind.Income || (needs != FundSigner.Nobody && kind is not (FundKind.Return or FundKind.Remit or FundKind.Handover));
-        refusal ??= Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost || (needsMemo && it.Memo.Length == 0) ? Rulebook.DuesNote
-            : UsesClosedAccount(rights.Map, it) ? Rulebook.FundsAccountClosed
-            : it.Once is not null && await database.First<string>($"select id from fund_entry where once = {it.Once}") is not null ? Rulebook.FundsTwice
+        refusal ??= Math.Max(PlainText.CodePoints(it.Memo), PlainText.CodePoints(it.Document)) > DuesService.NoteMost || (needsMemo && it.Memo.Length == 0) ? DuesRefusals.Note
+            : UsesClosedAccount(rights.Map, it) ? FundsRefusals.AccountClosed
+            : it.Once is not null && await database.First<string>($"select id from fund_entry where once = {it.Once}") is not null ? FundsRefusals.Twice
             : null;
         if (refusal is not null)
         {
@@ -63,14 +63,14 @@ public sealed class FundService(
         Changes signed = (it.State, asked.Agree) switch
         {
             (_, null) => Rulebook.Invalid,
-            _ when asked.From != it.State => Rulebook.FundsState,
+            _ when asked.From != it.State => FundsRefusals.State,
             (FundState.Pending, false) when mine || it.MadeBy == by.Member =>
                 new Changes().Must($"update fund_entry set state = 'Refused', once = null, signed_name = {by.Name} where id = {id} and state = 'Pending'"),
-            (FundState.Pending or FundState.InTransit, _) when !mine => Rulebook.FundsSigner,
+            (FundState.Pending or FundState.InTransit, _) when !mine => FundsRefusals.Signer,
             (FundState.Pending, true) when it.Kind != FundKind.Ask =>
                 new Changes().Must($"update fund_entry set signed_name = {by.Name} where id = {id}").Then(await postings.Post(books, it, now)),
             (FundState.InTransit, true) => await postings.Arrive(it, now),
-            _ => Rulebook.FundsState,
+            _ => FundsRefusals.State,
         };
         return signed.Refusal ?? books.Claim().Then(signed).Then(await directory.TellDesks(rights.Map, it.Node, it.Target)).Audit(FundActions.Sign, id);
     });
@@ -78,10 +78,10 @@ public sealed class FundService(
     /// <summary>Art. 19 lists what dues may pay for.</summary>
     private static Refusal? AskPurpose(FundEntry it) =>
         it.Account is not (>= FundAccount.Training and < FundAccount.Remitted) ? Rulebook.Invalid
-        : it is { Source: FundSource.Dues, Account: >= FundAccount.Activities } ? Rulebook.FundsPurpose
+        : it is { Source: FundSource.Dues, Account: >= FundAccount.Activities } ? FundsRefusals.Purpose
         : null;
 
-    private static (Refusal?, FundEntry) IfAny(FundEntry it) => (it.Fen > 0 ? null : Rulebook.FundsNothing, it);
+    private static (Refusal?, FundEntry) IfAny(FundEntry it) => (it.Fen > 0 ? null : FundsRefusals.Nothing, it);
 
     /// <summary>Money that was allocated before its account was closed can still be spent.</summary>
     private bool UsesClosedAccount(BooksMap map, FundEntry it) =>
@@ -93,7 +93,7 @@ public sealed class FundService(
     {
         var (map, balances, today, isCommittee) = (books.Map, books.Balances, calendar.DateOf(it.At), it.Node == books.Id);
         var typed = it with { Fen = asked.Fen, Account = asked.Account };
-        var amount = asked.Fen is > 0 and <= Money.Most ? null : Rulebook.DuesAmount;
+        var amount = asked.Fen is > 0 and <= Money.Most ? null : DuesRefusals.Amount;
         var below = map.Branch(asked.Target) is { } target && map.Above(target.Id)?.Id == it.Node && map.Books(target.Id) is not null ? target.Id : null;
         var year = asked.Year ?? today.Year - 1;
         var yearly = it with { Source = FundSource.Dues, Year = year, Once = $"{it.Kind}/{(it.Kind == FundKind.Return ? below : it.Node)}/{year}" };
@@ -103,27 +103,27 @@ public sealed class FundService(
             case FundKind.Income:
                 // Dues reach a branch only as a return or an allocation.
                 return (amount ?? (asked.Account is not (FundAccount.FromAbove or (>= FundAccount.Interest and < FundAccount.Training)) ? Rulebook.Invalid
-                    : !isCommittee && it.Source == FundSource.Dues ? Rulebook.FundsLevel : null), typed);
+                    : !isCommittee && it.Source == FundSource.Dues ? FundsRefusals.Level : null), typed);
             case FundKind.Spend:
                 return (amount ?? AskPurpose(typed)) is { } invalid ? (invalid, it) : await evidence.Attach(map, asked, typed with { Subject = asked.Subject });
             case FundKind.Ask:
                 var above = map.Above(it.Node)?.Id;
-                return (amount ?? AskPurpose(typed) ?? (above is null || (asked.Target ?? above) != above ? Rulebook.FundsLevel : null), typed with { Target = above });
+                return (amount ?? AskPurpose(typed) ?? (above is null || (asked.Target ?? above) != above ? FundsRefusals.Level : null), typed with { Target = above });
             case FundKind.Allocate when below is not null:
                 return (amount ?? AskPurpose(typed), typed with { Target = below, Subject = asked.Subject, Once = asked.Subject is null ? null : correction.Once });
             case FundKind.Return or FundKind.Remit or FundKind.Present when year < 2000 || year >= today.Year:
-                return (Rulebook.FundsYear, it);
+                return (FundsRefusals.Year, it);
             case FundKind.Return when below is not null:
                 var paidIn = map.Books(below)!.Id == books.Id ? await books.PaidInBy(database, below, year) : 0;
                 var returned = await database.First<string>($"select id from fund_entry where target = {below} and kind = 'Return' and year = {year} and state <> 'Refused'");
-                return asked.Percent is not (> 0 and <= 100) ? (Rulebook.FundsYear, it)
-                    : returned is not null ? (Rulebook.FundsTwice, it)
-                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.PayersLeast ? (Rulebook.FundsFew, it)
+                return asked.Percent is not (> 0 and <= 100) ? (FundsRefusals.Year, it)
+                    : returned is not null ? (FundsRefusals.Twice, it)
+                    : paidIn > 0 && (await queries.Payers([below], year)).Any < DuesBatches.PayersLeast ? (FundsRefusals.Few, it)
                     : IfAny(yearly with { Target = below, Fen = Money.Share(paidIn, asked.Percent.Value, 100) });
             case FundKind.Remit when isCommittee && (map.Above(it.Node) is not null || map.Find(it.Node)!.Parent is null):
                 return IfAny(yearly with { Target = map.Above(it.Node)?.Id, Fen = await books.Remittance(database, year), Guarded = await queries.HasFewPayers(books, year) });
             case FundKind.Present:
-                return (books.ClosedYears.Contains(year) ? null : Rulebook.FundsYearOpen, yearly);
+                return (books.ClosedYears.Contains(year) ? null : FundsRefusals.YearOpen, yearly);
             case FundKind.Wages when isCommittee:
                 return (amount, it with { Fen = asked.Fen, Source = FundSource.PreTax, Year = asked.Year ?? today.Year });
             case FundKind.Deposit:
@@ -148,7 +148,7 @@ public sealed class FundService(
                 return await queries.OpenLine(map, it.Node, asked.Subject) is not { } line ? (Rulebook.NotFound, it)
                     : (asked.Account is FundAccount.Bank or FundAccount.Fees ? null : Rulebook.Invalid, correction with { Fen = line.Booked - line.Fen, Account = asked.Account });
             default:
-                return (Rulebook.FundsLevel, it);
+                return (FundsRefusals.Level, it);
         }
     }
 }

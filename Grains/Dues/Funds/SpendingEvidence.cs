@@ -35,7 +35,7 @@ public sealed class SpendingEvidence(HubDatabase database, BooksDirectory direct
     {
         var decided = asked.Minutes is null ? asked.DecidedOn : await HeldOn(map, it.Node, asked.Minutes);
         var uploaded = await media.FindAsync(asked.Attachment ?? "") is { Purpose: MediaPurpose.Invoice } upload && upload.Owner == it.MadeBy;
-        return (uploaded && decided <= calendar.DateOf(it.At) ? null : Rulebook.FundsDecision, it with { DecidedOn = decided, Minutes = asked.Minutes, Attachment = asked.Attachment });
+        return (uploaded && decided <= calendar.DateOf(it.At) ? null : FundsRefusals.Decision, it with { DecidedOn = decided, Minutes = asked.Minutes, Attachment = asked.Attachment });
     }
 
     private static Sql SignedFor(BooksMap map, string node) => $"""

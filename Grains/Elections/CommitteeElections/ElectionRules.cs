@@ -41,11 +41,11 @@ public static class ElectionRules
 
     public static Refusal? AskCall(Constituency unit, CallElection asked, int fullMembers) => asked switch
     {
-        _ when !unit.Organises => Rulebook.ElectionCommittee,
-        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => Rulebook.OfficeTerm,
-        { Deputies: < 0 or > 2 } => Rulebook.ElectionDeputies,
-        _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : Rulebook.ElectionDirect,
-        _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? Rulebook.ElectionSeats : null,
+        _ when !unit.Organises => ElectionRefusals.Committee,
+        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
+        { Deputies: < 0 or > 2 } => ElectionRefusals.Deputies,
+        _ when fullMembers < MembersForCommittee => asked.Seats == 0 ? null : ElectionRefusals.Direct,
+        _ => asked.Seats < MinSeats || asked.Seats > MaxSeats(unit) ? ElectionRefusals.Seats : null,
     };
 
     public static Refusal? AskCandidates(Race[] races)
@@ -53,13 +53,13 @@ public static class ElectionRules
         var open = Array.FindAll(races, static race => race.Vacant > 0);
         if (open.Any(static race => race.Candidates.Length < race.MinCandidates || race.Candidates.Length > MaxCandidates))
         {
-            return Rulebook.ElectionFewCandidates;
+            return ElectionRefusals.FewCandidates;
         }
 
         var committee = Array.Find(races, static race => race.Role == Role.CommitteeMember);
         var members = (committee?.Vacant == 0 ? committee.Elected : committee?.Candidates)?.Select(static it => it.Member);
         string[] leaders = [.. races.Where(race => race != committee).SelectMany(race => race.Elected.Concat(open.Contains(race) ? race.Candidates : [])).Select(static it => it.Member)];
-        return leaders.Distinct().Count() < leaders.Length || (members is not null && leaders.Except(members).Any()) ? Rulebook.ElectionLeaders : null;
+        return leaders.Distinct().Count() < leaders.Length || (members is not null && leaders.Except(members).Any()) ? ElectionRefusals.Leaders : null;
     }
 
     public static bool MayStand(Constituency unit, Actor person) =>
@@ -68,16 +68,16 @@ public static class ElectionRules
     /// <summary>Nobody approves their own election. The root's officers only record a decision that was made outside the hub.</summary>
     public static Refusal? AskAbove(Constituency unit, Election election) => unit switch
     {
-        { IsAbove: false } => Rulebook.SuperiorOnly,
-        { Node.Parent: not null } when election.Names(unit.By.Member) => Rulebook.ElectionOwn,
+        { IsAbove: false } => RightRefusals.SuperiorOnly,
+        { Node.Parent: not null } when election.Names(unit.By.Member) => ElectionRefusals.Own,
         _ => null,
     };
 
     /// <summary>Once a ballot has been counted, a committee can't call off an election that it is losing.</summary>
     public static Refusal? AskCancel(Constituency unit, Election election) => election switch
     {
-        _ when !unit.Organises => Rulebook.ElectionCommittee,
-        { Stage: ElectionStage.Confirmed or ElectionStage.Cancelled } => Rulebook.ElectionStage,
+        _ when !unit.Organises => ElectionRefusals.Committee,
+        { Stage: ElectionStage.Confirmed or ElectionStage.Cancelled } => ElectionRefusals.Stage,
         _ => election.Races[0].Ballots > 0 ? AskAbove(unit, election) : null,
     };
 

@@ -26,14 +26,14 @@ public sealed class ElectionService(
         }
 
         var election = new Election(Ids.New("el-"), unit.Node.Id, ElectionStage.Nominating, now, 0, asked.Years, ElectionRules.Races(asked.Seats, asked.Deputies));
-        return await store.Running(election.Node) is not null ? Rulebook.ElectionRunning : ElectionStore.Insert(election)
+        return await store.Running(election.Node) is not null ? ElectionRefusals.Running : ElectionStore.Insert(election)
             .Then(await TellMembers(ElectionNews.Suggest, election, unit, now))
             .TellPage(election.Node, ElectionNotices.Changed, election.Id).Audit(ElectionActions.Call, election.Node, election.Id).Answer(election.Id);
     });
 
     public Task<Refusal?> Suggest(Actor by, string id, SuggestNames asked) =>
-        Step(by, id, asked.RequestId, "suggest", ElectionStage.Nominating, static (unit, _) => unit.IsMember ? null : Rulebook.RightNotMember, async (election, unit, _) =>
-            await People(asked.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person)) is not { } names ? Rulebook.ElectionEligible
+        Step(by, id, asked.RequestId, "suggest", ElectionStage.Nominating, static (unit, _) => unit.IsMember ? null : RightRefusals.NotMember, async (election, unit, _) =>
+            await People(asked.Members, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person)) is not { } names ? ElectionRefusals.Eligible
             : new Changes()
                 .May($"delete from election_suggestion where election = {id} and member = {by.Member}")
                 .Insert($"election_suggestion (election, member, nominee)", names, it => $"{id}, {by.Member}, {it.Member}")
@@ -54,7 +54,7 @@ public sealed class ElectionService(
                 var ids = asked.Candidates?.Where(it => it?.Role == race.Role).Select(static it => it.Member).ToArray();
                 if (await People(ids, ElectionRules.MaxCandidates, person => ElectionRules.MayStand(unit, person)) is not { } people)
                 {
-                    return Rulebook.ElectionEligible;
+                    return ElectionRefusals.Eligible;
                 }
 
                 races.Add(race with { Candidates = race.Role == Role.CommitteeMember ? StrokeOrder.Sort(people, static it => it.Name) : people });
@@ -70,7 +70,7 @@ public sealed class ElectionService(
         {
             if (GiveReason.Clean(asked.Note, required: !asked.Consents || unit.Node.Parent is null) is not { } note)
             {
-                return Rulebook.ElectionReason;
+                return ElectionRefusals.Reason;
             }
 
             var (stage, action, news) = asked.Consents
@@ -87,8 +87,8 @@ public sealed class ElectionService(
         Step(by, id, asked.RequestId, "method", ElectionStage.Voting, AskOrganiser, async (election, unit, now) =>
             await People(asked.Scrutineers, MaxScrutineers, person => (unit with { By = person }).IsMember && !election.Names(person.Member)) switch
             {
-                null or { Length: < Voting.FewestScrutineers } => Rulebook.ElectionScrutineers,
-                _ when asked.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) => Rulebook.VotePhones,
+                null or { Length: < Voting.FewestScrutineers } => ElectionRefusals.Scrutineers,
+                _ when asked.OnPhones && !await phones.Allows(election.Node, calendar.DateOf(now)) => VoteRefusals.Phones,
                 var scrutineers => await AskNoOpenVote(id)
                     ?? Save(election with { Method = new ElectionMethod(asked.OnPhones, scrutineers, AdoptedIn: null) }, ElectionActions.Method),
             });
@@ -97,14 +97,14 @@ public sealed class ElectionService(
         Step(by, id, asked.RequestId, "share", ElectionStage.Elected, AskOrganiser, (election, _, _) => Task.FromResult(
             asked.Portfolios is { } shares && shares.All(it => IsPortfolio(election, it)) && shares.DistinctBy(static it => it.Role).Count() == shares.Length
                 ? Save(election with { Portfolios = shares }, ElectionActions.Share)
-                : Rulebook.ElectionPortfolios));
+                : ElectionRefusals.Portfolios));
 
     public Task<Refusal?> Confirm(Actor by, string id, ConfirmElection asked) =>
         Step(by, id, asked.RequestId, "confirm", ElectionStage.Elected, Approver(asked.Version), async (election, unit, now) =>
         {
             if (GiveReason.Clean(asked.Note, required: unit.Node.Parent is null) is not { } note)
             {
-                return Rulebook.ElectionReason;
+                return ElectionRefusals.Reason;
             }
 
             var outgoing = (await offices.Committee(election.Node, now)).Where(post => !Stays(post));
@@ -117,7 +117,7 @@ public sealed class ElectionService(
 
     /// <summary>Also how the level above refuses to confirm a result.</summary>
     public Task<Refusal?> Cancel(Actor by, string id, GiveReason asked) => Step(by, id, asked.RequestId, "cancel", null, ElectionRules.AskCancel, async (election, unit, now) =>
-        GiveReason.Clean(asked.Reason) is not { } reason ? Rulebook.ElectionReason
+        GiveReason.Clean(asked.Reason) is not { } reason ? ElectionRefusals.Reason
         : await AskNoOpenVote(id) ?? Save(election.Enter(ElectionStage.Cancelled, now) with { Note = reason }, ElectionActions.Cancel)
             .Then(await End(ElectionNews.Cancelled, election, unit, now)));
 
@@ -126,17 +126,17 @@ public sealed class ElectionService(
         {
             null => Rulebook.NotFound,
             var (election, unit) when ask(unit, election) is { } refusal => refusal,
-            var (election, _) when stage is not null && election.Stage != stage => Rulebook.ElectionStage,
+            var (election, _) when stage is not null && election.Stage != stage => ElectionRefusals.Stage,
             var (election, unit) => await decide(election, unit, now),
         });
 
-    private static Refusal? AskOrganiser(Constituency unit, Election election) => unit.Organises ? null : Rulebook.ElectionCommittee;
+    private static Refusal? AskOrganiser(Constituency unit, Election election) => unit.Organises ? null : ElectionRefusals.Committee;
 
     // An approval holds for what the officer has read, not for what was sent in since.
     private static Func<Constituency, Election, Refusal?> Approver(long version) => (unit, election) =>
-        ElectionRules.AskAbove(unit, election) ?? (election.Version == version ? null : Rulebook.ElectionVersion);
+        ElectionRules.AskAbove(unit, election) ?? (election.Version == version ? null : ElectionRefusals.Version);
 
-    private async Task<Refusal?> AskNoOpenVote(string id) => (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? Rulebook.VoteRunning : null;
+    private async Task<Refusal?> AskNoOpenVote(string id) => (await votes.About(id)).Any(static vote => vote.State == VoteState.Open) ? VoteRefusals.Running : null;
 
     private static bool IsPortfolio(Election election, HeldPost? post) =>
         post is { Role: Role.Organisation or Role.Publicity or Role.Discipline } && election.Committee?.Any(it => it.Member == post.Member) == true;

@@ -15,8 +15,8 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
 
     public async Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => await Find(meeting) switch
     {
-        var election when election is null || election.Id != asked.Subject => Rulebook.ElectionNotReady,
-        { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } => Rulebook.ElectionOnPaper,
+        var election when election is null || election.Id != asked.Subject => ElectionRefusals.NotReady,
+        { Method.OnPhones: false } when asked is { Topic: Ballot, Method: VoteMethod.Phone } => ElectionRefusals.OnPaper,
         var election => Word(election!, meeting, asked.Topic),
     };
 
@@ -25,7 +25,7 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
         // The title names everything that was put to the vote, so it differs if the election has moved on.
         if (await Find(meeting) is not { Current: { } race } election || election.Id != vote.Subject || Word(election, meeting, vote.Topic).Motion?.Title != vote.Title)
         {
-            return new Conclusion(Rulebook.ElectionChanged);
+            return new Conclusion(ElectionRefusals.Changed);
         }
 
         var counted = vote.Topic == Ballot ? race.After(vote.Result!.Lines, vote.Needed) : null;
@@ -49,15 +49,15 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
     {
         if (election is not { Method: { } method, Current: { } race })
         {
-            return Rulebook.ElectionScrutineers;
+            return ElectionRefusals.Scrutineers;
         }
 
         var adopted = method.AdoptedIn == meeting.Charter.Id;
         return topic switch
         {
-            Method => adopted ? Rulebook.ElectionStage : Adoption(method),
-            _ when !adopted => Rulebook.ElectionMethod,
-            Reduce => election.MayReduce(race) ? Reduction(election, race) : Rulebook.ElectionReduce,
+            Method => adopted ? ElectionRefusals.Stage : Adoption(method),
+            _ when !adopted => ElectionRefusals.Method,
+            Reduce => election.MayReduce(race) ? Reduction(election, race) : ElectionRefusals.Reduce,
             _ => NextBallot(election, race, meeting),
         };
     }
@@ -85,7 +85,7 @@ public sealed class ElectionVotes(ElectionStore store) : IFeature, IVoteTopic
         Candidate[] candidates = [.. election.Standing(race).IntersectBy(eligible, static it => it.Member).Select(static it => new Candidate(it.Member, it.Name))];
         var (runoff, voters) = (race.Tied.Length > 0, election.Voters(race));
         var round = race.Ballots == 0 ? "" : $"（第 {race.Ballots + 1} 轮，{(runoff ? "票数相等重新投票" : "另行选举")}）";
-        return candidates.Length == 0 ? Rulebook.ElectionEligible : new Motion($"{(voters is null ? "" : "新一届委员会")}选举{RosterPost.Word(race.Role)}{round}", VoteRule.Election)
+        return candidates.Length == 0 ? ElectionRefusals.Eligible : new Motion($"{(voters is null ? "" : "新一届委员会")}选举{RosterPost.Word(race.Role)}{round}", VoteRule.Election)
         {
             Secret = true,
             Candidates = candidates,

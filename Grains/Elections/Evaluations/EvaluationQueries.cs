@@ -27,9 +27,9 @@ internal sealed record EvaluationFile(Evaluation Evaluation, Constituency Branch
     /// <summary>The level above can grade too, because a secretary without a committee can't grade themselves.</summary>
     public Refusal? AskGrader(GradeLine line) => Branch switch
     {
-        { Organises: false } => Rulebook.ElectionCommittee,
-        { Node.Parent: not null } when line.Member == Branch.By.Member => Rulebook.EvaluationOwn,
-        _ => EvaluationRules.IsOpen(Evaluation, line) ? null : Rulebook.ElectionStage,
+        { Organises: false } => ElectionRefusals.Committee,
+        { Node.Parent: not null } when line.Member == Branch.By.Member => EvaluationRefusals.Own,
+        _ => EvaluationRules.IsOpen(Evaluation, line) ? null : ElectionRefusals.Stage,
     };
 }
 

@@ -44,15 +44,15 @@ public static class EvaluationRules
     public static bool IsOpen(Evaluation evaluation, GradeLine line) => evaluation.Stage == EvaluationStage.Grading || line is { Dispute: not null, AnsweredAt: null };
 
     public static Refusal? AskGrade(IReadOnlyList<GradeLine> lines, string member, Grade grade) =>
-        grade == Grade.Excellent && lines.Count(it => it.Grade == Grade.Excellent && it.Member != member) >= MaxExcellent(lines.Count) ? Rulebook.EvaluationExcellent : null;
+        grade == Grade.Excellent && lines.Count(it => it.Grade == Grade.Excellent && it.Member != member) >= MaxExcellent(lines.Count) ? EvaluationRefusals.Excellent : null;
 
     /// <summary>Checks the count of paper forms. Nobody rates themselves, so nobody has a rating from every participant.</summary>
     public static Refusal? AskCount(CloseForms asked, int participants, int graded) => asked switch
     {
-        _ when asked.Forms is not { } forms || forms < 0 || forms > participants => Rulebook.EvaluationForms,
+        _ when asked.Forms is not { } forms || forms < 0 || forms > participants => EvaluationRefusals.Forms,
         { Forms: < MinForms } => null,
         { Counts: { } rows, Forms: { } forms } when rows.Length == graded && rows.All(row => AddsUp(row, Math.Min(forms, participants - 1))) => null,
-        _ => Rulebook.EvaluationCounts,
+        _ => EvaluationRefusals.Counts,
     };
 
     private static bool AddsUp(int[]? row, int most) => row is { Length: Grades } && row.All(count => count >= 0 && count <= most) && row.Sum() <= most;

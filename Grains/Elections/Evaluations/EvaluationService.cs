@@ -28,9 +28,9 @@ public sealed class EvaluationService(
         await constituencies.Find(by, node) switch
         {
             null or { Sees: false } => Rulebook.NotFound,
-            { IsOnCommittee: false } => Rulebook.ElectionCommittee,
-            { IsBranch: false } => Rulebook.ElectionBranch,
-            var branch when !(await queries.OpenYears(branch.Node)).Contains(asked.Year) => Rulebook.EvaluationYear,
+            { IsOnCommittee: false } => ElectionRefusals.Committee,
+            { IsBranch: false } => ElectionRefusals.Branch,
+            var branch when !(await queries.OpenYears(branch.Node)).Contains(asked.Year) => EvaluationRefusals.Year,
             var branch => await HandOut(branch, asked, now),
         });
 
@@ -43,14 +43,14 @@ public sealed class EvaluationService(
 
         if (evaluation.OnPaper)
         {
-            return Rulebook.EvaluationOnPaper;
+            return EvaluationRefusals.OnPaper;
         }
 
         var others = lines.Select(static it => it.Member).Where(member => member != by.Member).ToHashSet();
         others.ExceptWith(await constituencies.Hidden(branch, others));
         if (asked.Grades is not { } grades || !others.SetEquals(grades.Keys) || !grades.Values.All(Enum.IsDefined))
         {
-            return Rulebook.EvaluationForm;
+            return EvaluationRefusals.Form;
         }
 
         int[] choices = [.. lines.Select(line => grades.TryGetValue(line.Member, out var grade) ? (int)grade : SecretBox.Skipped)];
@@ -90,7 +90,7 @@ public sealed class EvaluationService(
 
         if (asked.Grade is not { } grade || !Enum.IsDefined(grade) || GiveReason.Clean(asked.Reason) is not { } reason)
         {
-            return Rulebook.EvaluationGrade;
+            return EvaluationRefusals.Grade;
         }
 
         var changes = Save(file.Evaluation).Audit(EvaluationActions.Grade, line.Member, id)
@@ -106,7 +106,7 @@ public sealed class EvaluationService(
 
     public Task<Refusal?> Release(Actor by, string id, Proceed asked) => Lead(by, id, asked.RequestId, EvaluationActions.Release, EvaluationStage.Grading, (file, now) =>
         Task.FromResult(file.Lines.Any(static it => it.Grade is null)
-            ? Rulebook.EvaluationUngraded
+            ? EvaluationRefusals.Ungraded
             : Save(file.Evaluation with { Stage = EvaluationStage.Review, ReviewEndsAt = workingDays.EndOf(now, EvaluationRules.DisputeDays) })
                 .Then(ElectionNotices.Send(ElectionNews.Graded, id, file.Evaluation.Node, file.Lines.Select(static it => it.Member), now))));
 
@@ -119,11 +119,11 @@ public sealed class EvaluationService(
 
         if (file.Evaluation.ReviewEndsAt is not { } end || now >= end || line.Dispute is not null)
         {
-            return Rulebook.EvaluationDispute;
+            return EvaluationRefusals.Dispute;
         }
 
         var desks = (await offices.Committee(file.Evaluation.Node, now)).Aggregate(new Changes(), (all, post) => all.Tell(post.Member, ElectionNotices.Changed, id));
-        return GiveReason.Clean(asked.Reason) is not { } reason ? Rulebook.ElectionReason : desks
+        return GiveReason.Clean(asked.Reason) is not { } reason ? ElectionRefusals.Reason : desks
             .Must($"update evaluation_grade set dispute = {reason}, disputed_at = {now} where evaluation = {id} and member = {by.Member} and dispute is null")
             .Audit(EvaluationActions.Dispute, by.Member, id).TellPage(file.Evaluation.Node, ElectionNotices.Changed, id);
     });
@@ -158,19 +158,19 @@ public sealed class EvaluationService(
         var (all, elsewhere) = (await queries.Participants(branch.Node), asked.Elsewhere ?? []);
         if (!elsewhere.All(member => all.Any(it => it.Member == member && it.Mobile)))
         {
-            return Rulebook.EvaluationMobile;
+            return EvaluationRefusals.Mobile;
         }
 
         string[] raters = [.. all.Select(static it => it.Member).Except(elsewhere)];
         if (!asked.OnPaper && await PresentAmong(raters, branch.Node.Id) < SecretBoxes.MinVoters)
         {
-            return Rulebook.EvaluationPresent;
+            return EvaluationRefusals.Present;
         }
 
         var done = await database.Query<string>($"select member from evaluation_grade where year = {asked.Year} and member in {raters}");
         var graded = StrokeOrder.Sort([.. all.Where(static it => it.Category != Category.Probationary).ExceptBy(elsewhere.Concat(done), static it => it.Member)], static it => it.Name);
         var id = Ids.New("ev-");
-        return graded.Length == 0 ? Rulebook.EvaluationNobody : new Changes()
+        return graded.Length == 0 ? EvaluationRefusals.Nobody : new Changes()
             .Must($"insert into evaluation (id, node, year, on_paper, stage, at) values ({id}, {branch.Node.Id}, {asked.Year}, {asked.OnPaper}, {EvaluationStage.Rating}, {now})")
             .TouchDuties(branch.Node.Id)
             .Insert($"evaluation_grade (evaluation, year, place, member)", graded.Index(), it => $"{id}, {asked.Year}, {it.Index}, {it.Item.Member}")
@@ -192,8 +192,8 @@ public sealed class EvaluationService(
         commands.Run(by.Member, request, $"{action} {id}", async now => await queries.Open(by, id) switch
         {
             null => Rulebook.NotFound,
-            { Branch.IsOnCommittee: false } => Rulebook.ElectionCommittee,
-            var file when file.Evaluation.Stage != stage => Rulebook.ElectionStage,
+            { Branch.IsOnCommittee: false } => ElectionRefusals.Committee,
+            var file when file.Evaluation.Stage != stage => ElectionRefusals.Stage,
             var file => (await decide(file, now)).Audit(action, file.Evaluation.Node, id),
         });
 

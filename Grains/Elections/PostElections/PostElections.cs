@@ -38,12 +38,12 @@ public sealed class PostElections(
         var members = await constituencies.PartyMembers(branch.Node);
         if (members.Count < SecretBoxes.MinVoters)
         {
-            return Rulebook.ElectionFewMembers;
+            return ElectionRefusals.FewMembers;
         }
 
         if (await database.First<long>($"select count(*) from post_election where node = {branch.Node.Id} and role = {asked.Role} and ends_at is not null") > 0)
         {
-            return Rulebook.ElectionRunning;
+            return ElectionRefusals.Running;
         }
 
         var (id, policy) = (Ids.New("pe-"), await policies.On(calendar.DateOf(now)));
@@ -70,7 +70,7 @@ public sealed class PostElections(
 
         if (GiveReason.Clean(asked.Statement, required: false) is not { } statement)
         {
-            return Rulebook.ElectionStatement;
+            return ElectionRefusals.Statement;
         }
 
         // Candidates don't collide with each other, but the new version stops the clock from opening a ballot without them.
@@ -90,7 +90,7 @@ public sealed class PostElections(
 
         if (asked.Round != election.Round || AskStage(election, PostStage.Voting, clock.Now()) is not null)
         {
-            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId) ? null : Rulebook.BoxClosed;
+            return await boxes.HasTaken(election.BoxOf(asked.Round), by.Member, asked.RequestId) ? null : BoxRefusals.Closed;
         }
 
         var refusal = asked.Choice < 0 ? Rulebook.Invalid : await grains.GetGrain<ISecretBoxGrain>(election.Box).Cast(by.Member, asked.RequestId, [asked.Choice]);
@@ -109,7 +109,7 @@ public sealed class PostElections(
             return Rulebook.NotFound;
         }
 
-        if ((AskStage(election, PostStage.Won, now) ?? (election.Winner == by.Member ? null : Rulebook.ElectionWinner)) is { } refusal)
+        if ((AskStage(election, PostStage.Won, now) ?? (election.Winner == by.Member ? null : ElectionRefusals.Winner)) is { } refusal)
         {
             return refusal;
         }
@@ -129,11 +129,11 @@ public sealed class PostElections(
         await queries.Open(by, id) switch
         {
             null => Rulebook.NotFound,
-            (_, { Organises: false }) => Rulebook.ElectionCommittee,
-            var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now => Rulebook.ElectionStage,
+            (_, { Organises: false }) => ElectionRefusals.Committee,
+            var (election, _) when election.Stage > PostStage.Voting || election.EndsAt <= now => ElectionRefusals.Stage,
             var (election, _) when GiveReason.Clean(asked.Reason) is { } reason => Save(election with { Stage = PostStage.Cancelled, EndsAt = null, Reason = reason })
                 .Then(SecretBoxes.Discard(election.Box, now)).May(ElectionNotices.Withdraw(id)).Audit(PostActions.Cancel, election.Node, id),
-            _ => Rulebook.ElectionReason,
+            _ => ElectionRefusals.Reason,
         });
 
     internal static Changes Save(PostElection next) => new Changes()
@@ -144,7 +144,7 @@ public sealed class PostElections(
         .TellPage(next.Node, ElectionNotices.Changed, next.Id);
 
     private static Refusal? AskStage(PostElection election, PostStage stage, DateTimeOffset now) =>
-        election.Stage == stage && now < election.EndsAt ? null : Rulebook.ElectionStage;
+        election.Stage == stage && now < election.EndsAt ? null : ElectionRefusals.Stage;
 }
 
 /// <summary>Names in the audit. They are stored; never rename one.</summary>

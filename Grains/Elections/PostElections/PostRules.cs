@@ -37,21 +37,21 @@ public static class PostRules
 
     public static Refusal? AskCall(Constituency branch, CallPostElection asked) => asked switch
     {
-        _ when !branch.Organises => Rulebook.ElectionCommittee,
-        _ when !branch.IsBranch => Rulebook.ElectionBranch,
-        { Role: not (Role.Operations or Role.Finance or Role.Publicist) } => Rulebook.OfficeRole,
-        { NominationDays: < 3 or > 14 } => Rulebook.ElectionNominationDays,
-        { VotingDays: < 1 or > 7 } => Rulebook.ElectionVotingDays,
-        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => Rulebook.OfficeTerm,
+        _ when !branch.Organises => ElectionRefusals.Committee,
+        _ when !branch.IsBranch => ElectionRefusals.Branch,
+        { Role: not (Role.Operations or Role.Finance or Role.Publicist) } => OfficeRefusals.Role,
+        { NominationDays: < 3 or > 14 } => ElectionRefusals.NominationDays,
+        { VotingDays: < 1 or > 7 } => ElectionRefusals.VotingDays,
+        { Years: < OfficeService.YearsLeast or > OfficeService.YearsMost } => OfficeRefusals.Term,
         _ => null,
     };
 
     public static Refusal? AskStand(Constituency branch, PostElection election) => branch switch
     {
         { IsMember: true } => null,
-        { IsOnRoster: false } => Rulebook.OfficePlace,
-        _ when election.Role == Role.Finance => Rulebook.OfficeFinance,
-        _ => election.StaffMayStand ? null : Rulebook.ElectionStaff,
+        { IsOnRoster: false } => OfficeRefusals.Place,
+        _ when election.Role == Role.Finance => OfficeRefusals.Finance,
+        _ => election.StaffMayStand ? null : ElectionRefusals.Staff,
     };
 
     /// <summary>A ballot offers the candidates, then "no" if there is only one, then abstention.</summary>

@@ -221,11 +221,11 @@ internal sealed partial class ChatGrain(
     {
         Exit => null,
         _ when !here.ContainsKey(command.By.Member) => Rulebook.NotFound,
-        Post { Until: not null } when !room.IsOfficer(command.By) => Rulebook.ChatNotice,
-        Post { Until: { } until } when until <= _last || until > _last + ChatLimits.NoticeLongest => Rulebook.ChatUntil,
-        Post or Edit when command.By.Memberships.Any(m => m.Path == room.Charter.NodePath && m.Terms.HasFlag(MembershipTerms.Suspended)) => Rulebook.VirtualSuspended,
+        Post { Until: not null } when !room.IsOfficer(command.By) => ChatRefusals.Notice,
+        Post { Until: { } until } when until <= _last || until > _last + ChatLimits.NoticeLongest => ChatRefusals.Until,
+        Post or Edit when command.By.Memberships.Any(m => m.Path == room.Charter.NodePath && m.Terms.HasFlag(MembershipTerms.Suspended)) => RightRefusals.VirtualSuspended,
         // What is said of a leader is for the organisation in charge.
-        DismissFlags dismiss when room.Posting.AuthorOf(dismiss.Seq) is { } author && leaders.Contains(author) => Rulebook.FlagTarget,
+        DismissFlags dismiss when room.Posting.AuthorOf(dismiss.Seq) is { } author && leaders.Contains(author) => ModerationRefusals.FlagTarget,
         Enter { Watching: false } or Post or Edit or React or Hide or Mute or SetSlowMode or Flag or DismissFlags or Appeal or AcceptRules => null,
         _ => Rulebook.Invalid,
     };

@@ -33,7 +33,7 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
     {
         if (await Secret(gathering) is not { } secret)
         {
-            return Rulebook.HallCode;
+            return HallRefusals.Code;
         }
 
         lock (_misses)
@@ -48,7 +48,7 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
             var misses = _misses.GetValueOrDefault((gathering, caller));
             if (misses >= MaxMissesPerMinute)
             {
-                return Rulebook.HallTries;
+                return HallRefusals.Tries;
             }
 
             if (Enumerable.Range(0, accepted).Any(back => RollingCode.IsCode(secret, code, now.AddSeconds(-back * RollingCode.CodeSeconds))))
@@ -57,7 +57,7 @@ public sealed class HallCodes(HubDatabase database, TimeProvider clock) : IFeatu
             }
 
             _misses[(gathering, caller)] = misses + 1;
-            return Rulebook.HallCode;
+            return HallRefusals.Code;
         }
     }
 

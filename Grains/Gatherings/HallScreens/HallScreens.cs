@@ -46,7 +46,7 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
     {
         if (meeting.Terms.State is not (GatheringState.Planned or GatheringState.Open))
         {
-            return Rulebook.NotOpen;
+            return GatheringRefusals.NotOpen;
         }
 
         // A screen shows pinned messages, so in a 生活会 only its caller or somebody inside may add one.
@@ -59,7 +59,7 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
         return await database.First<string>($"select id from hall_screen where code = {code} and at > {now - CodeLife}") is { } screen
             ? new Changes().Audit(HallActions.Pair, meeting.Charter.Id)
                 .Must($"update hall_screen set code = null, gathering = {meeting.Charter.Id} where id = {screen} and code = {code}")
-            : Rulebook.HallPairing;
+            : HallRefusals.Pairing;
     });
 
     public Task<Refusal?> Unpair(Actor by, string gathering) =>
@@ -67,7 +67,7 @@ public sealed class HallScreens(CommandRunner commands, HubDatabase database, Lo
 
     /// <summary>Shows one message on the screens, or with null none.</summary>
     public async Task<Refusal?> Pin(Actor by, string gathering, long? seq) => seq is { } message && await log.Visible(gathering, [message]) is not [{ Text.Length: > 0 }]
-        ? Rulebook.HallPin
+        ? HallRefusals.Pin
         : await commands.Run(
             new Changes().May(HallCodes.Create(gathering))
                 .Must($"update hall set pinned = {seq}, pinned_at = {clock.Now()} where gathering = {gathering}").Audit(HallActions.Pin, gathering, $"{seq}"),

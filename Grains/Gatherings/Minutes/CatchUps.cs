@@ -69,16 +69,16 @@ public sealed class CatchUps(CommandRunner commands, HubDatabase database, Meeti
         {
             if (await Pending(charter.Id, by.Member) is not { } task)
             {
-                return Rulebook.CatchUpClosed;
+                return MinutesRefusals.CatchUpClosed;
             }
 
             if (!(await OpenedBy(charter.Id, by.Member)).Contains(TheMinutes) || task.Materials.Any(static it => !it.Opened))
             {
-                return Rulebook.CatchUpUnread;
+                return MinutesRefusals.CatchUpUnread;
             }
 
             var text = PlainText.Clean(asked.Text, lines: true);
-            return IsEnough(text) ? Record(charter, by.Member, text, now) : Rulebook.CatchUpText;
+            return IsEnough(text) ? Record(charter, by.Member, text, now) : MinutesRefusals.CatchUpText;
         });
         if (refusal is null)
         {

@@ -22,8 +22,8 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
         from gathering g where g.id = {gathering}
         """) switch
     {
-        { Erased: true } => Rulebook.LogErased,
-        { Outside: true } => Rulebook.LogPrivate,
+        { Erased: true } => MinutesRefusals.LogErased,
+        { Outside: true } => MinutesRefusals.LogPrivate,
         _ => null,
     };
 

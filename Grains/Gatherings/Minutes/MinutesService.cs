@@ -29,19 +29,19 @@ public sealed class MinutesService(
     {
         if (!PlanRules.MayArrange(meeting.Charter, by))
         {
-            return new SignAnswer(Rulebook.OfficerOnly, null);
+            return new SignAnswer(RightRefusals.OfficerOnly, null);
         }
 
         if (await Versions(meeting.Charter.Id) is not [var latest, ..] || meeting.Terms.ClosedAt is null)
         {
-            return new SignAnswer(Rulebook.MinutesNotClosed, null);
+            return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
         var (refusal, served) = await proofs.Confirm(by, meeting.Charter, asked.Type, asked.Duties);
         return refusal is not null ? new SignAnswer(refusal, null)
             : await Pick(meeting.Charter, latest, asked.Messages) is { } quotes
             ? await grains.GetGrain<IGatheringGrain>(meeting.Charter.Id).Sign(by, asked.Version, asked.Remarks ?? "", asked.Reason, await Current(meeting) with { Quotes = quotes, Served = served })
-            : new SignAnswer(Rulebook.MinutesQuotes, null);
+            : new SignAnswer(MinutesRefusals.Quotes, null);
     }
 
     /// <summary>What a signature would fix now.</summary>

@@ -28,7 +28,7 @@ public sealed class PublishedDecisions(CommandRunner commands, HubDatabase datab
             var id = meeting.Charter.Id;
             if (!AppliesTo(meeting) || (await Publishable(meeting)).FirstOrDefault(it => it.Decision == asked.Decision) is not { } decision)
             {
-                return Rulebook.MinutesPublish;
+                return MinutesRefusals.Publish;
             }
 
             return asked.Published

@@ -28,18 +28,18 @@ public sealed class AgendaProposals(
         var id = meeting.Charter.Id;
         if (!meeting.Charter.IsAhead(meeting.Terms, now))
         {
-            return Rulebook.PlanOver;
+            return PlanRefusals.Over;
         }
 
         if (PlanRules.Line(asked.Title, RoomLimits.TopicCodePoints) is not { } title)
         {
-            return Rulebook.ProposalTitle;
+            return PlanRefusals.ProposalTitle;
         }
 
         Sql waiting = $"select count(*) from agenda_proposal where gathering = {id} and member = {by.Member} and state = 'Open'";
         if (await database.First<int>(waiting) >= PlanRules.MaxOpenProposals)
         {
-            return Rulebook.ProposalTooMany;
+            return PlanRefusals.ProposalTooMany;
         }
 
         var changes = new Changes().Must($"""
@@ -53,7 +53,7 @@ public sealed class AgendaProposals(
     {
         if (!PlanRules.MayArrange(charter, by))
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         if (await Read($"p.gathering = {charter.Id} and p.id = {id}") is not [var proposal])
@@ -63,7 +63,7 @@ public sealed class AgendaProposals(
 
         if (proposal.State != ProposalState.Open)
         {
-            return asked.Accept == (proposal.State == ProposalState.Accepted) ? null : Rulebook.ProposalDecided;
+            return asked.Accept == (proposal.State == ProposalState.Accepted) ? null : PlanRefusals.ProposalDecided;
         }
 
         var refusal = await (asked.Accept ? service.Submit(charter.Id, new AcceptProposal(by, id, proposal.Title)) : Decline(by, proposal, asked));
@@ -103,7 +103,7 @@ public sealed class AgendaProposals(
     private Task<Refusal?> Decline(Actor by, AgendaProposal proposal, DecideProposal asked) => commands.Run(by.Member, asked.RequestId, $"decline {proposal.Id}", now =>
         Task.FromResult(PlanRules.Line(asked.Answer, RoomLimits.ReasonCodePoints) is { } answer
             ? new Changes().Must(Close(proposal.Id, ProposalState.Declined, answer, now)).Audit(PlanActions.DecideProposal, proposal.Gathering)
-            : Rulebook.PlanReason));
+            : PlanRefusals.Reason));
 
     private Task<IReadOnlyList<AgendaProposal>> Read(Sql which) => database.Query<AgendaProposal>($"""
         select p.id, p.gathering, p.member, m.name, p.title, p.at, p.state, p.answer, p.decided_at

@@ -25,10 +25,10 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
     {
         if (!PlanRules.MayArrange(meeting.Charter, by))
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
-        return meeting.Terms.State is GatheringState.Planned or GatheringState.Open or GatheringState.Closed ? null : Rulebook.PaperFinal;
+        return meeting.Terms.State is GatheringState.Planned or GatheringState.Open or GatheringState.Closed ? null : PlanRefusals.PaperFinal;
     }
 
     /// <summary>Adds a file whose content was checked. It is a new version of <paramref name="paper"/>, or else of the paper with the same name.</summary>
@@ -44,7 +44,7 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
 
             if (previous is null ? papers.Length >= PlanRules.MaxPapers : previous.Version >= PlanRules.MaxPaperVersions)
             {
-                return Rulebook.PaperTooMany;
+                return PlanRefusals.PaperTooMany;
             }
 
             // It belongs to no room, so the route for a room's pictures does not serve it, and erasing a log does not delete it.

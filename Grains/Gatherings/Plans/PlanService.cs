@@ -43,7 +43,7 @@ public sealed class PlanService(
 
     public async Task<Refusal?> Repeat(Actor by, GatheringCharter charter, RepeatMeeting asked)
     {
-        var refusal = PlanRules.MayArrange(charter, by) ? Rights.AskSigned(by, charter.NodePath) : Rulebook.OfficerOnly;
+        var refusal = PlanRules.MayArrange(charter, by) ? Rights.AskSigned(by, charter.NodePath) : RightRefusals.OfficerOnly;
         refusal ??= await commands.Run(by.Member, asked.RequestId, $"repeat {charter.Id}", now => DecideRepeat(charter.Id, asked, now));
         foreach (var meeting in refusal is null ? await plans.Series(charter.Id) : [])
         {
@@ -62,17 +62,17 @@ public sealed class PlanService(
     {
         if (asked.Times is < 2 or > PlanRules.MaxOccurrences || !Enum.IsDefined(asked.Every))
         {
-            return Rulebook.PlanTimes;
+            return PlanRefusals.Times;
         }
 
         if (await gatherings.One(id) is not { Terms.State: GatheringState.Planned } first)
         {
-            return Rulebook.PlanOver;
+            return PlanRefusals.Over;
         }
 
         if (await database.First<string>($"select series from gathering where id = {id}") is not null)
         {
-            return Rulebook.PlanRepeated;
+            return PlanRefusals.Repeated;
         }
 
         var start = first.Charter.OpensAt;

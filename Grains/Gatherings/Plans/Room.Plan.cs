@@ -75,7 +75,7 @@ internal sealed partial class Room
 
         if (PlainText.CodePoints(place) > RoomLimits.PlaceCodePoints)
         {
-            return Refuse(Rulebook.MeetingPlace);
+            return Refuse(GatheringRefusals.MeetingPlace);
         }
 
         if (opensAt == Charter.OpensAt && place == Charter.Place)
@@ -105,7 +105,7 @@ internal sealed partial class Room
         }
 
         var reason = PlanRules.Line(cancel.Reason, RoomLimits.ReasonCodePoints);
-        if ((AskChange(cancel.By, draft.At) ?? (reason is null ? Rulebook.PlanReason : null)) is { } refusal)
+        if ((AskChange(cancel.By, draft.At) ?? (reason is null ? PlanRefusals.Reason : null)) is { } refusal)
         {
             return Refuse(refusal);
         }
@@ -139,10 +139,10 @@ internal sealed partial class Room
 
     private Refusal? AskChange(Actor by, DateTimeOffset now) => Terms.State switch
     {
-        _ when !PlanRules.MayArrange(Charter, by) => Rulebook.OfficerOnly,
+        _ when !PlanRules.MayArrange(Charter, by) => RightRefusals.OfficerOnly,
         _ when Charter.IsAhead(Terms, now) => null,
-        var state when state.IsCalledOff() => Rulebook.PlanOver,
-        _ => Rulebook.HasOpened,
+        var state when state.IsCalledOff() => PlanRefusals.Over,
+        _ => GatheringRefusals.HasOpened,
     };
 
     private Refusal? AskNewTime(DateTimeOffset opensAt, DateTimeOffset now)
@@ -150,7 +150,7 @@ internal sealed partial class Room
         // The later meetings of a series are beyond the usual limit already.
         var limit = now + RoomLimits.PlanAhead;
         var latest = Charter.OpensAt > limit ? Charter.OpensAt.AddMonths(1) : limit;
-        return opensAt <= now || opensAt > latest ? Rulebook.OpensAtPast : null;
+        return opensAt <= now || opensAt > latest ? GatheringRefusals.OpensAtPast : null;
     }
 
     private void ForgetReplies(Draft draft)

@@ -37,7 +37,7 @@ public sealed class RetentionHolds(HubDatabase database) : IFeature, IWatch, IRe
             return Kinds.Contains(asked.Kind) ? null : Rulebook.Invalid;
         }
 
-        return held.Count != asked.Count ? Rulebook.RetentionAmount : await database.WriteAsync<Refusal?>(
+        return held.Count != asked.Count ? RetentionRefusals.Amount : await database.WriteAsync<Refusal?>(
             async (connection, transaction) =>
             {
                 await transaction.Execute($"insert into retention_confirmed (kind, at) values ({held.Kind}, {now}) on conflict do nothing");

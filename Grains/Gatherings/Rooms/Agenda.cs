@@ -55,12 +55,12 @@ internal sealed partial class Room
     {
         if (AgendaItem.Checked(set.Items) is not { } items)
         {
-            return Refuse(Rulebook.Agenda);
+            return Refuse(AgendaRefusals.Agenda);
         }
 
         if (IsOpen && !items.Take(Proceedings.Agenda.Length).SequenceEqual(Proceedings.Agenda))
         {
-            return Refuse(Rulebook.AgendaFixed);
+            return Refuse(AgendaRefusals.Fixed);
         }
 
         if (!items.SequenceEqual(Proceedings.Agenda))
@@ -91,12 +91,12 @@ internal sealed partial class Room
     {
         if (!RosterScope.Records(Charter, Proceedings, write.By))
         {
-            return Refuse(Knows(write.By) ? Rulebook.RecorderOnly : Rulebook.NotFound);
+            return Refuse(Knows(write.By) ? AgendaRefusals.RecorderOnly : Rulebook.NotFound);
         }
 
         var text = PlainText.Clean(write.Text, lines: true);
-        var refusal = Terms.State is not (GatheringState.Open or GatheringState.Closed) ? Rulebook.GistSigned
-            : PlainText.CodePoints(text) > AgendaItem.GistCodePoints ? Rulebook.GistTooLong
+        var refusal = Terms.State is not (GatheringState.Open or GatheringState.Closed) ? AgendaRefusals.GistSigned
+            : PlainText.CodePoints(text) > AgendaItem.GistCodePoints ? AgendaRefusals.GistTooLong
             : AskItem(write.Item);
         if (refusal is not null)
         {
@@ -113,7 +113,7 @@ internal sealed partial class Room
         && command is GoToItem or WriteGist or Post or AskQuestion or GiveFloor or OpenPoll or Gatherings.Decide
         && Attendance.People.Count(static who => who is { Expected: true, Inside: true }) < Charter.Type.NeededToBegin(Counts.Expected);
 
-    private Refusal? AskItem(int item) => item >= 1 && item <= Proceedings.Agenda.Length ? null : Rulebook.AgendaItem;
+    private Refusal? AskItem(int item) => item >= 1 && item <= Proceedings.Agenda.Length ? null : AgendaRefusals.Item;
 
     private void Proceed(Draft draft, Proceedings next)
     {

@@ -238,22 +238,22 @@ internal sealed partial class Room
         // Nobody could answer beforehand if the gathering was called on the spot.
         if (Charter.WasPlanned() && !Charter.IsAhead(Terms, draft.At) && !IsOfficer(excuse.By) && !forgets)
         {
-            return Refuse(Rulebook.ExcuseLate);
+            return Refuse(GatheringRefusals.ExcuseLate);
         }
 
         if (reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints)
         {
-            return Refuse(Rulebook.ExcuseReason);
+            return Refuse(GatheringRefusals.ExcuseReason);
         }
 
         if (IsOpen && who is not { Expected: true })
         {
-            return Refuse(Rulebook.ExcuseNotExpected);
+            return Refuse(GatheringRefusals.ExcuseNotExpected);
         }
 
         if (who?.Presence == Presence.Present && !forgets)
         {
-            return Refuse(Rulebook.ExcusePresent);
+            return Refuse(GatheringRefusals.ExcusePresent);
         }
 
         if (who?.Excuse?.Reason != reason)

@@ -31,13 +31,13 @@ internal sealed partial class Room
     /// <summary>A meeting that votes has one chair at a time. Any officer can lead the other kinds.</summary>
     public bool IsChair(Actor actor) => MayChair(actor) && (!Charter.Type.Votes() || actor.Member == Chair.Member);
 
-    public Refusal? AskChair(Actor actor) => IsChair(actor) ? null : Knows(actor) ? Rulebook.ChairOnly : Rulebook.NotFound;
+    public Refusal? AskChair(Actor actor) => IsChair(actor) ? null : Knows(actor) ? AgendaRefusals.ChairOnly : Rulebook.NotFound;
 
     internal RoomAnswer DecideChair(PassChair pass, Draft draft)
     {
         if (!MayChair(pass.By) || !MayChair(pass.To))
         {
-            return Refuse(Rulebook.ChairNamed);
+            return Refuse(AgendaRefusals.ChairNamed);
         }
 
         if (pass.To.Member == Chair.Member)
@@ -47,7 +47,7 @@ internal sealed partial class Room
 
         if (!IsChair(pass.By) && !Rights.IsSecretary(pass.By, Charter.Node) && !ChairIsGone(draft.At))
         {
-            return Refuse(Rulebook.ChairHere);
+            return Refuse(AgendaRefusals.ChairHere);
         }
 
         var former = Attendance.Find(Chair.Member)?.FirstIn is null ? Proceedings.FormerChairs : Proceedings.FormerChairs.Append(Chair);

@@ -99,13 +99,13 @@ internal sealed partial class Room
     public Moderation Moderation { get; }
 
     internal RoomAnswer DecideFlag(Flag flag, Draft draft) =>
-        Attendance.Find(flag.By.Member) is { Inside: true } ? Moderation.Flag(flag, draft) : Refuse(Rulebook.NotInside);
+        Attendance.Find(flag.By.Member) is { Inside: true } ? Moderation.Flag(flag, draft) : Refuse(GatheringRefusals.NotInside);
 
     internal RoomAnswer DecideAppealed(Appeal appeal, Draft draft) => Knows(appeal.By) ? Moderation.Appeal(appeal, draft) : Refuse(Rulebook.NotFound);
 
     internal RoomAnswer JudgeAppeal(DecideAppeal decide, Draft draft) =>
         Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, Charter.NodePath) is not null
-            ? Refuse(Rulebook.AppealAbove)
+            ? Refuse(ModerationRefusals.AppealAbove)
             : Moderation.Decide(decide, draft);
 
     (string Rule, string Source)? ITalk.EarnedBy(long seq) => _spoke.Contains(seq) ? (PointRules.Spoke, SourceOf(seq)) : null;

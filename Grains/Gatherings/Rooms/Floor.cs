@@ -131,9 +131,9 @@ internal sealed partial class Room
     internal RoomAnswer DecideRaise(RaiseHand raise, Draft draft)
     {
         var member = raise.By.Member;
-        var refusal = Attendance.Find(member) is not { Inside: true } ? Rulebook.NotInside
-            : _fold.IsMuted(member) ? Rulebook.PostMuted
-            : _fold.Floor.Speaker?.Member == member ? Rulebook.HandSpeaking
+        var refusal = Attendance.Find(member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : _fold.IsMuted(member) ? PostRefusals.Muted
+            : _fold.Floor.Speaker?.Member == member ? FloorRefusals.HandSpeaking
             : null;
         if (refusal is not null)
         {
@@ -148,7 +148,7 @@ internal sealed partial class Room
 
         if (hand is null && _fold.Floor.Hands.Length >= RoomLimits.HandsMost)
         {
-            return Refuse(Rulebook.HandsFull);
+            return Refuse(FloorRefusals.HandsFull);
         }
 
         var kind = raise.Order ? EntryKind.OrderRaised : EntryKind.HandRaised;
@@ -188,7 +188,7 @@ internal sealed partial class Room
             : _fold.Floor.Queue.FirstOrDefault(h => Attendance.Find(h.Member) is { Inside: true });
         if (hand is null)
         {
-            return Refuse(Rulebook.FloorNobody);
+            return Refuse(FloorRefusals.Nobody);
         }
 
         long? until = _fold.Floor.Seconds > 0 ? (draft.At + Terms.ClockSet).AddSeconds(_fold.Floor.Seconds).ToUnixTimeMilliseconds() : null;
@@ -229,7 +229,7 @@ internal sealed partial class Room
     {
         if (_fold.Floor.Speaker is not { } speaker)
         {
-            return Refuse(Rulebook.FloorNobody);
+            return Refuse(FloorRefusals.Nobody);
         }
 
         if (speaker.Paused == pause.On)
@@ -248,7 +248,7 @@ internal sealed partial class Room
     {
         if (rules.Seconds is < 0 or > RoomLimits.FloorSecondsMost)
         {
-            return Refuse(Rulebook.FloorSeconds);
+            return Refuse(FloorRefusals.Seconds);
         }
 
         if (rules.Seconds == _fold.Floor.Seconds && rules.Fair == _fold.Floor.Fair)

@@ -64,7 +64,7 @@ internal sealed partial class GatheringGrain
 
         if (room.Minutes is not { } latest)
         {
-            return new SignAnswer(Rulebook.MinutesNotClosed, null);
+            return new SignAnswer(MinutesRefusals.NotClosed, null);
         }
 
         var (note, why) = (PlainText.Clean(remarks, lines: true), PlainText.Clean(reason));
@@ -73,7 +73,7 @@ internal sealed partial class GatheringGrain
             return new SignAnswer(null, latest);
         }
 
-        if ((room.Votes.Open is null ? AskSign(latest, version, note, why) : Rulebook.VoteRunning) is { } refusal)
+        if ((room.Votes.Open is null ? AskSign(latest, version, note, why) : VoteRefusals.Running) is { } refusal)
         {
             return new SignAnswer(refusal, null);
         }
@@ -90,17 +90,17 @@ internal sealed partial class GatheringGrain
         var now = clock.Now();
         return RosterScope.AskCall(asked, by)
             ?? Trials.Ask(asked)
-            ?? (asked.Id != Id || !IsGatheringId(Id) ? Rulebook.GatheringId
-            : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? Rulebook.TopicMissing
-            : length < ShortestLength || length > asked.Type.LongestLength() ? Rulebook.LengthOutOfRange
-            : asked.OpensAt < now - OpensAtSlack && _room is null || asked.OpensAt > now + RoomLimits.PlanAhead ? Rulebook.OpensAtPast
+            ?? (asked.Id != Id || !IsGatheringId(Id) ? GatheringRefusals.Id
+            : PlainText.CodePoints(asked.Topic) is 0 or > RoomLimits.TopicCodePoints ? GatheringRefusals.TopicMissing
+            : length < ShortestLength || length > asked.Type.LongestLength() ? GatheringRefusals.LengthOutOfRange
+            : asked.OpensAt < now - OpensAtSlack && _room is null || asked.OpensAt > now + RoomLimits.PlanAhead ? GatheringRefusals.OpensAtPast
             : null);
     }
 
     private static Refusal? AskSign(MinutesVersion latest, int version, string note, string why) =>
-        version != latest.Version ? Rulebook.MinutesVersion
-        : PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints ? Rulebook.MinutesRemarks
-        : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints ? Rulebook.MinutesReason
+        version != latest.Version ? MinutesRefusals.Version
+        : PlainText.CodePoints(note) > MinutesDraft.RemarksCodePoints ? MinutesRefusals.Remarks
+        : latest.SignedBy is not null && why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints ? MinutesRefusals.Reason
         : null;
 
     // The answer to a signature was lost and the officer's device asks again.

@@ -62,15 +62,15 @@ public static class GatheringTypes
         return type switch
         {
             _ when type.HasScope() => null,
-            _ when node is NodeKind.Virtual or NodeKind.LifeGroup => Rulebook.KindInformal,
-            BranchMeeting or DemocraticLife when !elects => Rulebook.KindOrganisation,
-            BranchCommittee when !branch && node != NodeKind.GeneralBranch => Rulebook.KindBranchCommittee,
-            BranchCommittee when committee < SmallestCommittee => Rulebook.KindSmallCommittee,
-            PartyCommittee when node != NodeKind.Committee => Rulebook.KindPartyCommittee,
-            PartyCommittee or DemocraticLife when committee == 0 => Rulebook.KindNoCommittee,
-            GroupMeeting when node != NodeKind.Group => Rulebook.KindGroup,
-            OrganisationalLife when !branch && node != NodeKind.Group => Rulebook.KindBranchOrGroup,
-            GatheringType.Secretaries or JointActivity when branch || node == NodeKind.Group => Rulebook.KindUnits,
+            _ when node is NodeKind.Virtual or NodeKind.LifeGroup => GatheringRefusals.KindInformal,
+            BranchMeeting or DemocraticLife when !elects => GatheringRefusals.KindOrganisation,
+            BranchCommittee when !branch && node != NodeKind.GeneralBranch => GatheringRefusals.KindBranchCommittee,
+            BranchCommittee when committee < SmallestCommittee => GatheringRefusals.KindSmallCommittee,
+            PartyCommittee when node != NodeKind.Committee => GatheringRefusals.KindPartyCommittee,
+            PartyCommittee or DemocraticLife when committee == 0 => GatheringRefusals.KindNoCommittee,
+            GroupMeeting when node != NodeKind.Group => GatheringRefusals.KindGroup,
+            OrganisationalLife when !branch && node != NodeKind.Group => GatheringRefusals.KindBranchOrGroup,
+            GatheringType.Secretaries or JointActivity when branch || node == NodeKind.Group => GatheringRefusals.KindUnits,
             _ => null,
         };
     }

@@ -66,13 +66,13 @@ internal sealed partial class Room
     {
         if (!Charter.Guests)
         {
-            return Refuse(Rulebook.NoGuests);
+            return Refuse(GatheringRefusals.NoGuests);
         }
 
         var guest = admit.By;
         if (Attendance.People.Count(who => Guests.IsGuest(who.Member) && who.Member != guest.Member) >= Guests.Most)
         {
-            return Refuse(Rulebook.GuestsFull);
+            return Refuse(GatheringRefusals.GuestsFull);
         }
 
         Admit(new RosterLine(guest.Member, guest.Name, "", guest.Category, guest.Relation, Expected: false, Eligible: false), draft);

@@ -67,14 +67,14 @@ internal sealed partial class Room
 
         if (mute.Member == mute.By.Member || who.Member == Charter.Summoner || who.Member == Chair.Member)
         {
-            return Refuse(Rulebook.MuteOfficer);
+            return Refuse(ModerationRefusals.MuteOfficer);
         }
 
         var on = mute.Reason is not null;
         var why = PlainText.Clean(mute.Reason);
         if (on && (why.Length == 0 || PlainText.CodePoints(why) > RoomLimits.ReasonCodePoints))
         {
-            return Refuse(Rulebook.MuteReason);
+            return Refuse(ModerationRefusals.MuteReason);
         }
 
         if (_fold.IsMuted(mute.Member) == on)
@@ -96,7 +96,7 @@ internal sealed partial class Room
     {
         if (slow.Seconds is < 0 or > RoomLimits.SlowSecondsMost)
         {
-            return Refuse(Rulebook.SlowOutOfRange);
+            return Refuse(GatheringRefusals.SlowOutOfRange);
         }
 
         if (slow.Seconds == _fold.SlowSeconds)
@@ -116,7 +116,7 @@ internal sealed partial class Room
         var until = from + TimeSpan.FromMinutes(Math.Clamp(extend.Minutes, 0, 60));
         if (extend.Minutes is < 1 or > 60 || until - Terms.ClockSet > Terms.OpenedAt + longest)
         {
-            return Refuse(Rulebook.ExtendTooLong);
+            return Refuse(GatheringRefusals.ExtendTooLong);
         }
 
         Change(draft, Terms with { ClosesAt = until });
@@ -127,7 +127,7 @@ internal sealed partial class Room
     {
         if (!RequestId.IsValid(decide.ClientId))
         {
-            return Refuse(Rulebook.PostClientId);
+            return Refuse(PostRefusals.ClientId);
         }
 
         if (Posting.TryGetTaken(decide.By.Member, decide.ClientId, out var taken))
@@ -138,7 +138,7 @@ internal sealed partial class Room
         var text = PlainText.Clean(decide.Text, lines: true);
         if (text.Length == 0 || PlainText.CodePoints(text) > RoomLimits.DecisionCodePoints)
         {
-            return Refuse(Rulebook.DecisionEmpty);
+            return Refuse(PostRefusals.DecisionEmpty);
         }
 
         long? item = Proceedings.Current > 0 ? Proceedings.Current : null;
@@ -151,7 +151,7 @@ internal sealed partial class Room
         var absent = Attendance.People.Where(static who => who is { Expected: true, Presence: Presence.Absent }).ToLookup(who => IsReminded(who, draft.At), static who => who.Member);
         if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || (absent[true].Any() && !absent[false].Any()))
         {
-            return Refuse(Rulebook.AgainTooSoon);
+            return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
         draft.Add(new Call(draft.At));
@@ -174,7 +174,7 @@ internal sealed partial class Room
 
         if (draft.At - _lastAgain < RoomLimits.SummonAgainEvery || IsReminded(who, draft.At))
         {
-            return Refuse(Rulebook.AgainTooSoon);
+            return Refuse(GatheringRefusals.AgainTooSoon);
         }
 
         Attendance.Remind(who.Member, draft.At);
@@ -193,12 +193,12 @@ internal sealed partial class Room
         // Closing rules out every vote still to come, so an observer can't do it over the chair's head.
         if (Charter.Type.Votes() && !MayChair(close.By) && !ChairIsGone(draft.At))
         {
-            return Refuse(Rulebook.ChairOnly);
+            return Refuse(AgendaRefusals.ChairOnly);
         }
 
         if (Votes.Open is not null)
         {
-            return Refuse(Rulebook.VoteRunning);
+            return Refuse(VoteRefusals.Running);
         }
 
         var seq = draft.NextSeq;

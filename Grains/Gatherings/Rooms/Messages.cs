@@ -56,7 +56,7 @@ internal sealed partial class Room
     {
         if (!RequestId.IsValid(post.ClientId))
         {
-            return Refuse(Rulebook.PostClientId);
+            return Refuse(PostRefusals.ClientId);
         }
 
         if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
@@ -65,10 +65,10 @@ internal sealed partial class Room
         }
 
         var text = PlainText.Clean(post.Text, lines: true);
-        var refusal = Attendance.Find(post.By.Member) is not { Inside: true } ? Rulebook.NotInside
-            : _fold.IsMuted(post.By.Member) ? Rulebook.PostMuted
-            : !HasAccepted(post.By.Member) ? Rulebook.PostRules
-            : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? Rulebook.PostEmpty
+        var refusal = Attendance.Find(post.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : _fold.IsMuted(post.By.Member) ? PostRefusals.Muted
+            : !HasAccepted(post.By.Member) ? PostRefusals.Rules
+            : text.Length == 0 && post.Picture is null && post.Clip is null && post.File is null ? PostRefusals.Empty
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : Posting.AskTarget(post.ReplyTo)
             ?? Posting.Spend(post.By.Member, _fold.SlowSeconds, IsOfficer(post.By), draft.At);
@@ -96,7 +96,7 @@ internal sealed partial class Room
     {
         if (!RequestId.IsValid(edit.ClientId))
         {
-            return Refuse(Rulebook.PostClientId);
+            return Refuse(PostRefusals.ClientId);
         }
 
         if (Posting.TryGetTaken(edit.By.Member, edit.ClientId, out var taken))
@@ -105,8 +105,8 @@ internal sealed partial class Room
         }
 
         var text = PlainText.Clean(edit.Text, lines: true);
-        var refusal = Attendance.Find(edit.By.Member) is not { Inside: true } ? Rulebook.NotInside
-            : _fold.IsMuted(edit.By.Member) ? Rulebook.PostMuted
+        var refusal = Attendance.Find(edit.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : _fold.IsMuted(edit.By.Member) ? PostRefusals.Muted
             : PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : Posting.AskEdit(edit.Seq, edit.By.Member, text, draft.At)
             ?? Posting.Spend(edit.By.Member, slowSeconds: 0, IsOfficer(edit.By), draft.At);
@@ -125,22 +125,22 @@ internal sealed partial class Room
     {
         if (!RoomLimits.Emoji.Contains(react.Emoji) && !(react.Emoji == RoomLimits.Received && _fold.IsNotice(react.Seq)))
         {
-            return Refuse(Rulebook.ReactEmoji);
+            return Refuse(PostRefusals.ReactEmoji);
         }
 
         if (Attendance.Find(react.By.Member) is not { Inside: true })
         {
-            return Refuse(Rulebook.NotInside);
+            return Refuse(GatheringRefusals.NotInside);
         }
 
         if (Posting.AuthorOf(react.Seq) is null || Posting.IsHidden(react.Seq))
         {
-            return Refuse(Rulebook.PostTarget);
+            return Refuse(PostRefusals.Target);
         }
 
         if (Question(react.Seq) is { } question && (react.Emoji != QuestionState.UpVote || question.MergedInto is not null))
         {
-            return Refuse(question.MergedInto is null ? Rulebook.ReactEmoji : Rulebook.QuestionTarget);
+            return Refuse(question.MergedInto is null ? PostRefusals.ReactEmoji : FloorRefusals.QuestionTarget);
         }
 
         if (Reactions.Set(react.Seq, react.Emoji, react.By.Member, react.On))

@@ -32,9 +32,9 @@ internal sealed class Moderation(ITalk talk)
         }
 
         var reason = PlainText.Clean(flag.Reason);
-        var refusal = PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? Rulebook.FlagReason
-            : talk.Posting.AuthorOf(flag.Seq) is not { } author || talk.Posting.IsHidden(flag.Seq) || author == flag.By.Member ? Rulebook.FlagTarget
-            : Flags.FlagsBy(flag.By.Member) >= RoomLimits.FlagsMost ? Rulebook.FlagTooMany
+        var refusal = PlainText.CodePoints(reason) is 0 or > RoomLimits.ReasonCodePoints ? ModerationRefusals.FlagReason
+            : talk.Posting.AuthorOf(flag.Seq) is not { } author || talk.Posting.IsHidden(flag.Seq) || author == flag.By.Member ? ModerationRefusals.FlagTarget
+            : Flags.FlagsBy(flag.By.Member) >= RoomLimits.FlagsMost ? ModerationRefusals.FlagTooMany
             : null;
         if (refusal is not null)
         {
@@ -53,7 +53,7 @@ internal sealed class Moderation(ITalk talk)
     {
         if (talk.Posting.AuthorOf(dismiss.Seq) == dismiss.By.Member)
         {
-            return new RoomAnswer(Rulebook.FlagTarget);
+            return new RoomAnswer(ModerationRefusals.FlagTarget);
         }
 
         if (Flags.IsOpen(dismiss.Seq))
@@ -69,9 +69,9 @@ internal sealed class Moderation(ITalk talk)
     public RoomAnswer Hide(Hide hide, Draft draft)
     {
         var reason = PlainText.Clean(hide.Reason);
-        var refusal = reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints ? Rulebook.HideReason
-            : talk.Posting.AuthorOf(hide.Seq) is null || talk.Posting.IsHidden(hide.Seq) ? Rulebook.HideTarget
-            : talk.Posting.IsRestored(hide.Seq) ? Rulebook.HideRestored
+        var refusal = reason.Length == 0 || PlainText.CodePoints(reason) > RoomLimits.ReasonCodePoints ? ModerationRefusals.HideReason
+            : talk.Posting.AuthorOf(hide.Seq) is null || talk.Posting.IsHidden(hide.Seq) ? ModerationRefusals.HideTarget
+            : talk.Posting.IsRestored(hide.Seq) ? ModerationRefusals.HideRestored
             : null;
         if (refusal is not null)
         {
@@ -87,7 +87,7 @@ internal sealed class Moderation(ITalk talk)
     {
         if (talk.Posting.AuthorOf(back.Seq) != back.By.Member)
         {
-            return new RoomAnswer(Rulebook.EditOther);
+            return new RoomAnswer(PostRefusals.EditOther);
         }
 
         if (!talk.Posting.IsHidden(back.Seq))
@@ -95,7 +95,7 @@ internal sealed class Moderation(ITalk talk)
             talk.Write(draft, TakeAway(draft, back.Seq, back.By.Member, "", FlagsSettled.TakenBack));
         }
 
-        return talk.Posting.HiddenBy(back.Seq) == back.By.Member ? Done with { At = draft.At } : new RoomAnswer(Rulebook.HideTarget);
+        return talk.Posting.HiddenBy(back.Seq) == back.By.Member ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.HideTarget);
     }
 
     public RoomAnswer Appeal(Appeal appeal, Draft draft)
@@ -104,22 +104,22 @@ internal sealed class Moderation(ITalk talk)
         // What its author took back is hidden by nobody else.
         if (talk.Posting.AuthorOf(appeal.Seq) != appeal.By.Member || !talk.Posting.IsHidden(appeal.Seq) || talk.Posting.HiddenBy(appeal.Seq) == appeal.By.Member)
         {
-            return new RoomAnswer(Rulebook.AppealTarget);
+            return new RoomAnswer(ModerationRefusals.AppealTarget);
         }
 
         if (Flags.AppealOf(appeal.Seq) is { } standing && (standing.Restored is not null || standing.Text == text))
         {
-            return standing.Text == text ? Done with { At = draft.At } : new RoomAnswer(Rulebook.AppealDecided);
+            return standing.Text == text ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
         if (talk.Posting.HiddenAt(appeal.Seq) < HubCalendar.Usual.FirstMoment(draft.At, RoomLimits.AppealDays))
         {
-            return new RoomAnswer(Rulebook.AppealLate);
+            return new RoomAnswer(ModerationRefusals.AppealLate);
         }
 
         if (PlainText.CodePoints(text) is 0 or > RoomLimits.AppealCodePoints)
         {
-            return new RoomAnswer(Rulebook.AppealText);
+            return new RoomAnswer(ModerationRefusals.AppealText);
         }
 
         Put(draft, new AppealFact(appeal.Seq, appeal.By.Member, text, draft.At, Escalated: Flags.AppealOf(appeal.Seq) is { Escalated: true }));
@@ -143,17 +143,17 @@ internal sealed class Moderation(ITalk talk)
         var note = PlainText.Clean(decide.Note);
         if (Flags.AppealOf(decide.Seq) is not { } appeal)
         {
-            return new RoomAnswer(Rulebook.AppealTarget);
+            return new RoomAnswer(ModerationRefusals.AppealTarget);
         }
 
         if (appeal.Restored is { } decided)
         {
-            return decided == decide.Restore ? Done with { At = draft.At } : new RoomAnswer(Rulebook.AppealDecided);
+            return decided == decide.Restore ? Done with { At = draft.At } : new RoomAnswer(ModerationRefusals.AppealDecided);
         }
 
         // Who decided may not review (rules §8).
-        var refusal = talk.Posting.HiddenBy(decide.Seq) == decide.By.Member || appeal.Member == decide.By.Member ? Rulebook.AppealSameOfficer
-            : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0) ? Rulebook.AppealNote
+        var refusal = talk.Posting.HiddenBy(decide.Seq) == decide.By.Member || appeal.Member == decide.By.Member ? ModerationRefusals.AppealSameOfficer
+            : PlainText.CodePoints(note) > RoomLimits.ReasonCodePoints || (!decide.Restore && note.Length == 0) ? ModerationRefusals.AppealNote
             : decide.Restore && !Withheld.ContainsKey(decide.Seq) ? Rulebook.Busy
             : null;
         if (refusal is not null)

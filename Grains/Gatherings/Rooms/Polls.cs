@@ -69,7 +69,7 @@ public sealed record PollForm(
     [JsonIgnore]
     public bool Revisable => !Anonymous;
 
-    /// <summary>The form with its texts cleaned; null where it breaks <see cref="Rulebook.PollForm"/>.</summary>
+    /// <summary>The form with its texts cleaned; null where it breaks <see cref="PollRefusals.Form"/>.</summary>
     public PollForm? Checked()
     {
         var form = this with { Granted = 0, Title = PlainText.Clean(Title), Options = [.. Options.Select(o => PlainText.Clean(o))] };
@@ -139,22 +139,22 @@ internal sealed partial class Room
     {
         if (prepare.Form.Checked() is not { } form)
         {
-            return Refuse(Rulebook.PollForm);
+            return Refuse(PollRefusals.Form);
         }
 
         if (form.Electorate == Electorate.Voters)
         {
-            return Refuse(Rulebook.PollVoters);
+            return Refuse(PollRefusals.Voters);
         }
 
         if (Polls.Opened(form.Id) is not null)
         {
-            return Refuse(Rulebook.PollTarget);
+            return Refuse(PollRefusals.Target);
         }
 
         if (Polls.Prepared(form.Id) is null && Polls.Count >= RoomLimits.PollsMost)
         {
-            return Refuse(Rulebook.PollTooMany);
+            return Refuse(PollRefusals.TooMany);
         }
 
         Put(draft, new PollDraft(form.Id, form));
@@ -167,7 +167,7 @@ internal sealed partial class Room
     {
         if (Polls.Opened(drop.Poll) is not null)
         {
-            return Refuse(Rulebook.PollTarget);
+            return Refuse(PollRefusals.Target);
         }
 
         if (Polls.Prepared(drop.Poll) is not null)
@@ -188,12 +188,12 @@ internal sealed partial class Room
 
         if (Polls.Prepared(open.Poll) is not { } form)
         {
-            return Refuse(Rulebook.PollTarget);
+            return Refuse(PollRefusals.Target);
         }
 
         if (form.Electorate == Electorate.Voters)
         {
-            return Refuse(Rulebook.PollVoters);
+            return Refuse(PollRefusals.Voters);
         }
 
         Put(draft, new PollDraft(form.Id, Form: null));
@@ -208,7 +208,7 @@ internal sealed partial class Room
     {
         if (Polls.Opened(close.Poll) is not { } poll)
         {
-            return Refuse(Rulebook.PollTarget);
+            return Refuse(PollRefusals.Target);
         }
 
         if (poll.Closed)
@@ -226,17 +226,17 @@ internal sealed partial class Room
     {
         if (!RequestId.IsValid(vote.ClientId))
         {
-            return Refuse(Rulebook.PostClientId);
+            return Refuse(PostRefusals.ClientId);
         }
 
         if (Attendance.Find(vote.By.Member) is not { Inside: true } who)
         {
-            return Refuse(Rulebook.NotInside);
+            return Refuse(GatheringRefusals.NotInside);
         }
 
         if (Polls.Opened(vote.Poll) is not { } poll)
         {
-            return Refuse(Rulebook.PollTarget);
+            return Refuse(PollRefusals.Target);
         }
 
         // The answer to a ballot was lost and the device asks again, maybe after the close or after a newer ballot.
@@ -245,9 +245,9 @@ internal sealed partial class Room
             return Done with { At = draft.At, ClientId = vote.ClientId };
         }
 
-        var refusal = poll.Secret.HasVoted(who.Member) ? Rulebook.PollVoted
-            : poll.Closed || poll.Lost ? Rulebook.PollClosed
-            : AskBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : Rulebook.PollChoice);
+        var refusal = poll.Secret.HasVoted(who.Member) ? PollRefusals.Voted
+            : poll.Closed || poll.Lost ? PollRefusals.Closed
+            : AskBallot(who, poll.Form) ?? (poll.Form.Allows(vote.Choices) ? null : PollRefusals.Choice);
         if (refusal is not null)
         {
             return Refuse(refusal) with { ClientId = vote.ClientId };
@@ -274,7 +274,7 @@ internal sealed partial class Room
     }
 
     private static Refusal? AskBallot(Attendee who, PollForm form) =>
-        who.Line is not { } line || Guests.IsGuest(who.Member) ? Rulebook.PollNotOnRoster : Rights.Ask(line.Belonging, form.Electorate);
+        who.Line is not { } line || Guests.IsGuest(who.Member) ? PollRefusals.NotOnRoster : Rights.Ask(line.Belonging, form.Electorate);
 
     private static bool CouldAnswer(Attendee who, OpenedPoll poll) => (who.Inside || who.LastSeen >= poll.At) && AskBallot(who, poll.Form) is null;
 

@@ -63,8 +63,8 @@ internal sealed class PostingBook(RoomOptions options)
 
     /// <summary>Whether a reply may hang there: the target is a message that stands, and the thread is not too deep.</summary>
     public Refusal? AskTarget(long? target) => target is not { } seq ? null
-        : !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? Rulebook.PostTarget
-        : post.Depth + 1 > RoomLimits.ReplyDepth ? Rulebook.PostDepth : null;
+        : !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
+        : post.Depth + 1 > RoomLimits.ReplyDepth ? PostRefusals.Depth : null;
 
     /// <summary>The beginning of a message, for a reply to it; null where it is not there.</summary>
     public Quote? QuoteOf(long? target) =>
@@ -72,10 +72,10 @@ internal sealed class PostingBook(RoomOptions options)
 
     /// <summary>Null: the author may give the message this text. A message that shows nothing else keeps a text.</summary>
     public Refusal? AskEdit(long seq, string author, string text, DateTimeOffset now) =>
-        !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? Rulebook.PostTarget
-        : post.Author != author ? Rulebook.EditOther
-        : now - post.At > RoomLimits.EditWithin ? Rulebook.EditLate
-        : text.Length == 0 && !post.Media ? Rulebook.PostEmpty
+        !_posts.TryGetValue(seq, out var post) || post.Hidden || post.Question ? PostRefusals.Target
+        : post.Author != author ? PostRefusals.EditOther
+        : now - post.At > RoomLimits.EditWithin ? PostRefusals.EditLate
+        : text.Length == 0 && !post.Media ? PostRefusals.Empty
         : null;
 
     /// <summary>Spends one message of the author's and the room's pace, or refuses and spends nothing.</summary>
@@ -84,19 +84,19 @@ internal sealed class PostingBook(RoomOptions options)
         var pace = _paces.TryGetValue(author, out var known) ? known : new Pace(0, now, DateTimeOffset.MinValue);
         if (!officer && slowSeconds > 0 && now - pace.LastPost < TimeSpan.FromSeconds(slowSeconds))
         {
-            return Rulebook.PostSlow;
+            return PostRefusals.Slow;
         }
 
         var mine = Drain(pace, options.MemberRate, now);
         var room = Drain(_room, options.RoomRate, now);
         if (options.MemberRate > 0 && mine + 1 > options.MemberBurst)
         {
-            return Rulebook.PostTooFast;
+            return PostRefusals.TooFast;
         }
 
         if (options.RoomRate > 0 && room + 1 > options.RoomRate)
         {
-            return Rulebook.RoomBusy;
+            return PostRefusals.RoomBusy;
         }
 
         _paces[author] = new Pace(mine + 1, now, now);

@@ -85,13 +85,13 @@ internal sealed partial class Room
         // They hold in later gatherings too, so who only summoned this one does not set them.
         if (Rights.AskOfficer(set.By, Charter.NodePath) is { } refusal)
         {
-            return Refuse(OutsideTree.IsOutside(Charter.NodePath) ? Rulebook.VirtualLeaderOnly : refusal);
+            return Refuse(OutsideTree.IsOutside(Charter.NodePath) ? VirtualRefusals.LeaderOnly : refusal);
         }
 
         var text = PlainText.Clean(set.Text, lines: true);
         if (PlainText.CodePoints(text) is 0 or > RoomLimits.RulesCodePoints)
         {
-            return Refuse(Rulebook.RulesText);
+            return Refuse(PostRefusals.RulesText);
         }
 
         // A retry after a lost answer is no new version.
@@ -116,7 +116,7 @@ internal sealed partial class Room
 
         if (_fold.Rules is not { } rules || rules.Version != accept.Version)
         {
-            return Refuse(Rulebook.RulesVersion);
+            return Refuse(PostRefusals.RulesVersion);
         }
 
         if (!HasAccepted(accept.By.Member))

@@ -35,7 +35,7 @@ public sealed record AgendaItem([property: Id(0)] string Title, [property: Id(1)
     public const int TitleCodePoints = 100;
     public const int GistCodePoints = 2_000;
 
-    /// <summary>The items with their titles cleaned; null if they break <see cref="Rulebook.Agenda"/>.</summary>
+    /// <summary>The items with their titles cleaned; null if they break <see cref="AgendaRefusals.Agenda"/>.</summary>
     public static AgendaItem[]? Checked(IReadOnlyList<AgendaItem?> items)
     {
         AgendaItem[] cleaned = [.. items.Take(Most + 1).Select(static item => new AgendaItem(PlainText.Clean(item?.Title), item?.Study))];

@@ -72,7 +72,7 @@ internal sealed partial class Room
     {
         if (!RequestId.IsValid(ask.ClientId))
         {
-            return Refuse(Rulebook.PostClientId);
+            return Refuse(PostRefusals.ClientId);
         }
 
         if (Posting.TryGetTaken(ask.By.Member, ask.ClientId, out var taken))
@@ -81,11 +81,11 @@ internal sealed partial class Room
         }
 
         var text = PlainText.Clean(ask.Text);
-        var refusal = Attendance.Find(ask.By.Member) is not { Inside: true } ? Rulebook.NotInside
-            : _fold.IsMuted(ask.By.Member) ? Rulebook.PostMuted
-            : !HasAccepted(ask.By.Member) ? Rulebook.PostRules
-            : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? Rulebook.QuestionText
-            : _fold.Questions.Count >= RoomLimits.QuestionsMost ? Rulebook.QuestionTooMany
+        var refusal = Attendance.Find(ask.By.Member) is not { Inside: true } ? GatheringRefusals.NotInside
+            : _fold.IsMuted(ask.By.Member) ? PostRefusals.Muted
+            : !HasAccepted(ask.By.Member) ? PostRefusals.Rules
+            : PlainText.CodePoints(text) is 0 or > RoomLimits.QuestionCodePoints ? FloorRefusals.QuestionText
+            : _fold.Questions.Count >= RoomLimits.QuestionsMost ? FloorRefusals.QuestionTooMany
             : Posting.Spend(ask.By.Member, _fold.SlowSeconds, IsOfficer(ask.By), draft.At);
         if (refusal is not null)
         {
@@ -101,7 +101,7 @@ internal sealed partial class Room
     {
         if (Question(merge.Seq) is not { MergedInto: null, Answered: false } || Question(merge.Into) is not { MergedInto: null } || merge.Seq == merge.Into)
         {
-            return Refuse(Rulebook.QuestionTarget);
+            return Refuse(FloorRefusals.QuestionTarget);
         }
 
         foreach (var member in Reactions.MembersOf(merge.Seq, QuestionState.UpVote))
@@ -121,12 +121,12 @@ internal sealed partial class Room
         var text = PlainText.Clean(answer.Text, lines: true);
         if (Question(answer.Seq) is not { MergedInto: null })
         {
-            return Refuse(Rulebook.QuestionTarget);
+            return Refuse(FloorRefusals.QuestionTarget);
         }
 
         if (PlainText.CodePoints(text) > RoomLimits.AnswerCodePoints)
         {
-            return Refuse(Rulebook.QuestionAnswer);
+            return Refuse(FloorRefusals.QuestionAnswer);
         }
 
         return Order(

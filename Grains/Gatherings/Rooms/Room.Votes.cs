@@ -20,7 +20,7 @@ internal sealed partial class Room
         }
 
         var belongs = RosterScope.Covers(Charter, by) is not null && (Charter.Type.IsCommittee() || by.Path.StartsWith(Charter.NodePath, StringComparison.Ordinal));
-        return belongs ? Rights.Ask(by.Category, by.Relation, Right.Vote) : Rulebook.RightGuestHere;
+        return belongs ? Rights.Ask(by.Category, by.Relation, Right.Vote) : RightRefusals.GuestHere;
     }
 
     public MeetingVotes VotesFor(Actor by)

@@ -82,9 +82,9 @@ internal sealed partial class Room
     public RoomAnswer Decide(RoomCommand command, Draft draft)
     {
         var phase = IsOpen ? Phase.Open : IsOver ? Phase.Over : Phase.Planned;
-        var answer = IsForgotten || !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? Rulebook.NotOpen : Rulebook.NotFound)
+        var answer = IsForgotten || !command.During.HasFlag(phase) ? Refuse(Knows(command.By) ? GatheringRefusals.NotOpen : Rulebook.NotFound)
             : command is IOrder && !IsOfficer(command.By) ? RefuseOrder(command.By)
-            : WaitsForPeople(command) && Knows(command.By) ? Refuse(Rulebook.TwoThirds)
+            : WaitsForPeople(command) && Knows(command.By) ? Refuse(GatheringRefusals.TwoThirds)
             : command.DecideIn(this, draft);
         if (answer.Refusal is null)
         {
@@ -102,7 +102,7 @@ internal sealed partial class Room
         || Attendance.Find(actor.Member)?.Line is not null
         || (Terms.OpenedAt is null && RosterScope.Covers(Charter, actor) is not null);
 
-    private RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? Rulebook.OfficerOnly : Rulebook.NotFound);
+    private RoomAnswer RefuseOrder(Actor actor) => Refuse(Knows(actor) ? RightRefusals.OfficerOnly : Rulebook.NotFound);
     public bool IsOfficer(Actor actor) => RosterScope.IsOfficer(Charter, actor);
 
     private RoomAnswer Order(Draft draft, Entry entry, string action)

@@ -1,3 +1,5 @@
+using Grains.Organisation;
+
 namespace Grains.Gatherings;
 
 /// <summary>
@@ -61,7 +63,7 @@ public static class RosterScope
 
     public static Refusal? AskCall(GatheringCharter charter, Actor actor) => charter.Type switch
     {
-        var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) ? null : Rulebook.ChairNamed,
+        var type when type.Votes() => Rights.Chairs(actor, charter.NodePath) ? null : AgendaRefusals.ChairNamed,
         var type when type.SpansUnits() && Rights.LeadsCentreOf(actor, charter.NodePath) => null,
         var type when type.IsLife() => Rights.AskOfficer(actor, charter.NodePath),
         _ => Rights.AskSummon(actor, charter.NodePath),
@@ -84,8 +86,8 @@ public static class RosterScope
     /// </summary>
     public static Refusal? AskRoster(GatheringCharter charter, Actor actor) =>
         Chat.Is(charter.Id) ? Rulebook.NotFound
-        : !IsOfficer(charter, actor) ? Rulebook.OfficerOnly
-        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? Rulebook.VirtualLeaderOnly
+        : !IsOfficer(charter, actor) ? RightRefusals.OfficerOnly
+        : OutsideTree.IsOutside(charter.NodePath) && Rights.AskOfficer(actor, charter.NodePath) is not null ? VirtualRefusals.LeaderOnly
         : null;
 
     /// <summary>Whether the actor answers for its attendance: an officer of the very node that meets, or who summoned it; not who is above.</summary>

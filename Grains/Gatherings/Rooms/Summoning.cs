@@ -71,7 +71,7 @@ public sealed class Summoning(
     public async Task<Refusal?> AskTwin(GatheringCharter charter) => charter.OpensAt > charter.SummonedAt && await database.First<string>($"""
         select summoner_name from gathering
         where node_path = {charter.NodePath} and opens_at = {charter.OpensAt} and type = {charter.Type} and state = 'Planned' and summoner <> {charter.Summoner}
-        """) is { } first ? Rulebook.GatheringTwice.After(first) : null;
+        """) is { } first ? GatheringRefusals.Twice.After(first) : null;
 
     public async Task<MeetingOffer> Offer(Actor by, NodeRow node)
     {
@@ -128,12 +128,12 @@ public sealed class Summoning(
     {
         if (!Rights.IsSecretary(by, node))
         {
-            return await Find(by, node) is null ? Rulebook.NotFound : Rulebook.StandInSecretary;
+            return await Find(by, node) is null ? Rulebook.NotFound : AgendaRefusals.StandInSecretary;
         }
 
         if (asked.Member is not { } member || member == by.Member || (await Committee(node)).All(it => it.Member != member))
         {
-            return Rulebook.StandInPost;
+            return AgendaRefusals.StandInPost;
         }
 
         return new Changes()
@@ -156,7 +156,7 @@ public sealed class Summoning(
         var centre = await Centre(node!);
         if (asked.Unit is not null && centre.Units.All(it => it.Id != asked.Unit))
         {
-            return Rulebook.CentreUnit;
+            return GatheringRefusals.CentreUnit;
         }
 
         var changes = new Changes().May($"delete from grid_centre where grid = {grid}").Audit(RoomActions.Centre, grid, asked.Unit ?? "");
@@ -172,7 +172,7 @@ public sealed class Summoning(
     private Refusal? Ask(Actor by, NodeRow node, GatheringType type, int committee) =>
         !Calls(by, node.Path) && !type.Votes() ? Rights.AskSummon(by, node.Path) : type.AskOffered(node.Kind, committee) ?? RosterScope.AskCall(Charter(by, node, type), by);
 
-    private static Refusal? AskCentre(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : Rulebook.CentreUnit);
+    private static Refusal? AskCentre(Actor by, NodeRow node) => Rights.AskPersonnel(by, node.Path) ?? (node.Kind == NodeKind.Grid ? null : GatheringRefusals.CentreUnit);
 
     private async Task<GridCentre> Centre(NodeRow grid) => new(
         await database.First<string>($"select unit from grid_centre where grid = {grid.Id}"),

@@ -9,9 +9,9 @@ public static class Trials
     /// </summary>
     public static Refusal? Ask(GatheringCharter charter) =>
         !charter.Trial ? null
-        : OutsideTree.IsOutside(charter.NodePath) ? Rulebook.TrialOrganisation
+        : OutsideTree.IsOutside(charter.NodePath) ? GatheringRefusals.TrialOrganisation
         : charter is not { Type: GatheringType.Flash, Sms: false, Emergency: null, Activity: null } || charter.WasPlanned()
-            ? Rulebook.TrialPlain
+            ? GatheringRefusals.TrialPlain
         : null;
 
     /// <summary>Takes away all that a room stores. The rows of the log stay without their content, because a log has no gaps.</summary>

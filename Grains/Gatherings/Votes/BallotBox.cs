@@ -64,15 +64,15 @@ internal sealed class BallotBox(VoteRecord vote, VoteRolls rolls)
     {
         if (cast.Choices.Length != Lines || !cast.Choices.All(Enum.IsDefined))
         {
-            return Rulebook.VoteMarks;
+            return VoteRefusals.Marks;
         }
 
         if (cast.WriteIns.Length > cast.Choices.Count(static choice => choice == Choice.No) || !AreElectable(cast.WriteIns))
         {
-            return Rulebook.VoteWriteIn;
+            return VoteRefusals.WriteIn;
         }
 
-        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats ? Rulebook.VoteOverSeats : null;
+        return cast.Choices.Count(static choice => choice == Choice.Aye) + cast.WriteIns.Length > Seats ? VoteRefusals.OverSeats : null;
     }
 
     public bool AreElectable(string[] people) => people.Select(PlaceOf).Where(static place => place >= 0).Distinct().Count() == people.Length;

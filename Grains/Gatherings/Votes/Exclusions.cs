@@ -50,7 +50,7 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
             || !(person.Path.StartsWith(place.Path, StringComparison.Ordinal) || person.Offices.Any(office => office.Node == node))
             || (await Running(node)).Any(one => one.Member == person.Member))
         {
-            return Rulebook.ExclusionMember;
+            return VoteRefusals.ExclusionMember;
         }
 
         var id = Ids.New("ex-");
@@ -79,13 +79,13 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
     {
         if (await IsTooLate(meeting))
         {
-            return Rulebook.ExclusionFirst;
+            return VoteRefusals.ExclusionFirst;
         }
 
         var consented = await database.Query<string>($"select member from exclusion where {ConsentedFor(meeting)}");
         RosterLine[] people = [.. meeting.Roster.Where(static line => line.Eligible).IntersectBy(consented, static line => line.Member)];
         // The grounds are private, and the minutes name nobody who was absent. Voters see the names while the vote is open.
-        return people.Length == 0 ? Rulebook.ExclusionConsent : new Motion($"经上级同意，{people.Length} 名党员不计入应到人数", VoteRule.Resolution)
+        return people.Length == 0 ? VoteRefusals.ExclusionConsent : new Motion($"经上级同意，{people.Length} 名党员不计入应到人数", VoteRule.Resolution)
         {
             Excludes = [.. people.Select(static line => line.Member)],
         };
@@ -125,12 +125,12 @@ public sealed class Exclusions(CommandRunner commands, HubDatabase database, IOr
 
     private static Refusal? AskDecision(Actor by, Exclusion found, NodeRow place, DecideExclusion asked) => asked.State switch
     {
-        ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented ? null : Rulebook.ExclusionDecided,
+        ExclusionState.Withdrawn => found.State is ExclusionState.Asked or ExclusionState.Consented ? null : VoteRefusals.ExclusionDecided,
         not (ExclusionState.Consented or ExclusionState.Declined) => Rulebook.Invalid,
         _ when PhonePermissions.AskAbove(by, place) is { } refusal => refusal,
-        _ when by.Member == found.AskedBy || by.Member == found.Member => Rulebook.ExclusionOwn,
-        _ when found.State != ExclusionState.Asked => Rulebook.ExclusionDecided,
-        ExclusionState.Declined when VoteText.Line(asked.Reason) is null => Rulebook.VoteReason,
+        _ when by.Member == found.AskedBy || by.Member == found.Member => VoteRefusals.ExclusionOwn,
+        _ when found.State != ExclusionState.Asked => VoteRefusals.ExclusionDecided,
+        ExclusionState.Declined when VoteText.Line(asked.Reason) is null => VoteRefusals.Reason,
         _ => null,
     };
 

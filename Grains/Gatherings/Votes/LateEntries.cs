@@ -55,7 +55,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         string[] expected = [.. roster.Where(static line => line.Expected).Select(static line => line.Member)];
         if (present.Length < Math.Max(1, asked.Type.NeededToBegin(expected.Length)) || present.Except(expected).Any() || excused.Except(expected.Except(present)).Any())
         {
-            return Rulebook.LatePeople;
+            return VoteRefusals.LatePeople;
         }
 
         Sql twin = $"""
@@ -65,7 +65,7 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
             """;
         if (await database.First<string>(twin) is { } first)
         {
-            return Rulebook.GatheringTwice.After(first);
+            return GatheringRefusals.Twice.After(first);
         }
 
         var room = Closed(charter, asked, roster, present);
@@ -86,13 +86,13 @@ public sealed class LateEntries(CommandRunner commands, HubDatabase database, Su
         new Changes().TellDesk(charter.Node), (changes, member) => changes.May(new Word(member, Urgency.Soon, charter.SummonedAt).Line).Tell(member, NoticeKinds.Life, member));
 
     private static Refusal? Check(EnterLate asked, DateTimeOffset now) =>
-        asked.Type is GatheringType.Flash or GatheringType.JointActivity ? Rulebook.LateKind
-        : VoteText.Line(asked.Topic, RoomLimits.TopicCodePoints) is null ? Rulebook.TopicMissing
-        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints ? Rulebook.MeetingPlace
-        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null) ? Rulebook.Agenda
-        : asked.Decisions?.Length > DecisionsMost || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true ? Rulebook.DecisionEmpty
-        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes ? Rulebook.LengthOutOfRange
-        : !IsRecent(asked.HeldAt, now) || asked.HeldAt > now.AddMinutes(-asked.Minutes).Ms() ? Rulebook.LateTime
+        asked.Type is GatheringType.Flash or GatheringType.JointActivity ? VoteRefusals.LateKind
+        : VoteText.Line(asked.Topic, RoomLimits.TopicCodePoints) is null ? GatheringRefusals.TopicMissing
+        : PlainText.CodePoints(PlainText.Clean(asked.Place)) > RoomLimits.PlaceCodePoints ? GatheringRefusals.MeetingPlace
+        : AgendaItem.Checked(asked.Agenda ?? []) is not { } agenda || agenda.Any(static item => item.Study is not null) ? AgendaRefusals.Agenda
+        : asked.Decisions?.Length > DecisionsMost || asked.Decisions?.Any(static it => VoteText.Line(it, RoomLimits.DecisionCodePoints) is null) == true ? PostRefusals.DecisionEmpty
+        : asked.Minutes < ShortestMinutes || asked.Minutes > asked.Type.LongestLength().TotalMinutes ? GatheringRefusals.LengthOutOfRange
+        : !IsRecent(asked.HeldAt, now) || asked.HeldAt > now.AddMinutes(-asked.Minutes).Ms() ? VoteRefusals.LateTime
         : null;
 
     private static Room Closed(GatheringCharter charter, EnterLate asked, IReadOnlyList<RosterLine> roster, string[] present)

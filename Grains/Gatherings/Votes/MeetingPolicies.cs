@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 
 namespace Grains.Gatherings;
@@ -76,11 +77,11 @@ public sealed class MeetingPolicies(CommandRunner commands, HubDatabase database
 
         if (asked.Policy is not { LogYears: >= 1 and <= MaxLogYears, NotApproving: not null } || asked.Since < calendar.DateOf(now))
         {
-            return Rulebook.MeetingPolicy;
+            return VoteRefusals.MeetingPolicy;
         }
 
         var policy = asked.Policy with { NotApproving = [.. (await Committees()).Select(static c => c.Id).Intersect(asked.Policy.NotApproving)] };
-        return asked.Version != (await Versions()).Length ? Rulebook.VotePolicyVersion : new Changes()
+        return asked.Version != (await Versions()).Length ? OfficeRefusals.VotePolicyVersion : new Changes()
             .Must($"""
                 insert into meeting_policy (version, body, reason, source, since)
                 values ({asked.Version + 1}, {VoteText.Write(policy)}, {reason}, {source}, {asked.Since})

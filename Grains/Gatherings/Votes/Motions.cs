@@ -10,12 +10,12 @@ public sealed class Motions : IVoteTopic, IFeature
 
     public Task<Proposal> Propose(Meeting meeting, VoteRequest asked) => Task.FromResult<Proposal>(VoteText.Line(asked.Title) switch
     {
-        null => Rulebook.VoteTitle,
+        null => VoteRefusals.Title,
         _ when asked.Subject.Length > 0 => Rulebook.Invalid,
-        var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) => Rulebook.VoteRepeated,
+        var title when asked.Method == VoteMethod.Phone && meeting.Votes.Any(vote => Decided(vote, title)) => VoteRefusals.Repeated,
         var title when asked.Topic == Resolution => new Motion(title, VoteRule.Resolution),
         var title when meeting.Charter.Type.IsCommittee() => new Motion(title, VoteRule.Personnel),
-        _ => Rulebook.VoteTopic,
+        _ => VoteRefusals.Topic,
     });
 
     // If one voter came or left in between, the difference between two secret results would be that voter's ballot.

@@ -31,7 +31,7 @@ public static class PaperDesk
         var (issued, returned, valid, invalid) = count.Sums;
         if (issued > present)
         {
-            return new VoteAnswer(Rulebook.PaperIssued, "issued");
+            return new VoteAnswer(VoteRefusals.PaperIssued, "issued");
         }
 
         if (IsVoid(count))
@@ -41,21 +41,21 @@ public static class PaperDesk
 
         if (valid + invalid != returned)
         {
-            return new VoteAnswer(Rulebook.PaperReturned, "valid");
+            return new VoteAnswer(VoteRefusals.PaperReturned, "valid");
         }
 
         if (Array.FindIndex(count.Lines, line => line.Total != valid) is >= 0 and var wrong)
         {
-            return new VoteAnswer(Rulebook.PaperLine, $"lines.{wrong}");
+            return new VoteAnswer(VoteRefusals.PaperLine, $"lines.{wrong}");
         }
 
         var writtenIn = count.WriteIns.Sum(static one => (long)one.Ayes);
         if (count.WriteIns.Any(one => one.Ayes > valid) || writtenIn > count.Lines.Sum(static line => line.Noes))
         {
-            return new VoteAnswer(Rulebook.PaperWriteIns, "writeIns");
+            return new VoteAnswer(VoteRefusals.PaperWriteIns, "writeIns");
         }
 
-        return count.Lines.Sum(static line => line.Ayes) + writtenIn > seats * valid ? new VoteAnswer(Rulebook.PaperAyes, "lines") : null;
+        return count.Lines.Sum(static line => line.Ayes) + writtenIn > seats * valid ? new VoteAnswer(VoteRefusals.PaperAyes, "lines") : null;
     }
 
     public static bool IsVoid(PaperCount count) => count.Sums.Returned > count.Sums.Issued;

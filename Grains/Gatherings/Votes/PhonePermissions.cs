@@ -29,11 +29,11 @@ public sealed class PhonePermissions(CommandRunner commands, HubDatabase databas
 
         if (VoteText.Line(asked.Reason) is not { } reason)
         {
-            return Rulebook.VoteReason;
+            return VoteRefusals.Reason;
         }
 
         var (today, version) = (calendar.DateOf(now), ((await Latest(node))?.Version ?? 0) + 1);
-        return asked.Until < today || asked.Until > today.AddYears(1) ? Rulebook.PhonesUntil : new Changes()
+        return asked.Until < today || asked.Until > today.AddYears(1) ? VoteRefusals.PhonesUntil : new Changes()
             .Must($"insert into phone_permission (node, version, reason, until, decided_by, at) values ({node}, {version}, {reason}, {asked.Until}, {by.Member}, {now})")
             .Audit(VoteActions.Phones, node, $"version {version}")
             .TellPage(node, NoticeKinds.Offices, node);
@@ -47,6 +47,6 @@ public sealed class PhonePermissions(CommandRunner commands, HubDatabase databas
             return Rulebook.NotFound;
         }
 
-        return DataRights.AskStanding(by, node.Kind, node.Path) is null ? null : Rulebook.SuperiorOnly;
+        return DataRights.AskStanding(by, node.Kind, node.Path) is null ? null : RightRefusals.SuperiorOnly;
     }
 }

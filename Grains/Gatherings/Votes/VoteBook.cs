@@ -51,18 +51,18 @@ internal sealed class VoteBook(AttendanceBook attendance)
     {
         if (Open is { } box && box.IsVoter(member))
         {
-            return OpinionsOn(box.Vote)?.Has(member) == true ? Rulebook.VoteWritten : null;
+            return OpinionsOn(box.Vote)?.Has(member) == true ? VoteRefusals.Written : null;
         }
 
         return attendance.Find(member)?.Line switch
         {
-            null => Rulebook.PollNotOnRoster,
-            { Eligible: false } line => Rights.Ask(line.Belonging, Right.Vote) ?? Rulebook.RightGuestHere,
-            _ when _excluded.Contains(member) => Rulebook.VoteExcluded,
-            _ when Lost.Contains(member) => Rulebook.VoteLost,
+            null => PollRefusals.NotOnRoster,
+            { Eligible: false } line => Rights.Ask(line.Belonging, Right.Vote) ?? RightRefusals.GuestHere,
+            _ when _excluded.Contains(member) => VoteRefusals.Excluded,
+            _ when Lost.Contains(member) => VoteRefusals.Lost,
             _ when Open is null => null,
-            { Granted: true } => Rulebook.VoteGranted,
-            _ => Rulebook.VoteNotVoter,
+            { Granted: true } => VoteRefusals.Granted,
+            _ => VoteRefusals.NotVoter,
         };
     }
 

@@ -14,8 +14,8 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         room.Votes.NoteArrivals();
         return order switch
         {
-            _ when !room.Charter.Type.Votes() => Rulebook.VoteKind,
-            OpenVote or CloseVote or VoidVote when room.AskChair(by) is not null => Rulebook.ChairOnly,
+            _ when !room.Charter.Type.Votes() => VoteRefusals.Kind,
+            OpenVote or CloseVote or VoidVote when room.AskChair(by) is not null => AgendaRefusals.ChairOnly,
             OpenVote open => await Open(room, draft, by, open.Asked),
             CloseVote close when room.Votes.Find(close.Vote) is { } box => await Close(room, draft, by, box, close.Hands ?? Marks.None),
             VoidVote end when room.Votes.Find(end.Vote) is { } box => Void(room, draft, by, box, end.Reason),
@@ -51,7 +51,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             return refusal;
         }
 
-        var proposal = TopicOf(asked.Topic) is { } topic ? await topic.Propose(MeetingOf(room, draft.At), asked) : Rulebook.VoteTopic;
+        var proposal = TopicOf(asked.Topic) is { } topic ? await topic.Propose(MeetingOf(room, draft.At), asked) : VoteRefusals.Topic;
         if (proposal.Motion is not { } motion)
         {
             return proposal.Refusal!;
@@ -59,43 +59,43 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
         return asked.Method switch
         {
-            not VoteMethod.Paper when room.Votes.Late => Rulebook.VoteOnPaper,
-            VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => Rulebook.VoteSecret,
-            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) => Rulebook.VotePhones,
+            not VoteMethod.Paper when room.Votes.Late => VoteRefusals.OnPaper,
+            VoteMethod.Open when motion.Secret || motion.Candidates.Length > 0 => VoteRefusals.Secret,
+            VoteMethod.Phone when !await phones.Allows(room.Charter.Node, calendar.DateOf(draft.At)) => VoteRefusals.Phones,
             _ => new Voting(room, draft).Open(by, asked, motion),
         };
     }
 
     private static Refusal? AskOpen(Room room, VoteRequest asked) =>
         !RequestId.IsValid(asked.Id) || asked is not { Topic: not null, Subject.Length: <= RequestId.MaxLength } ? Rulebook.Invalid
-        : !room.TakesVotes ? Rulebook.NotOpen
-        : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? Rulebook.VoteTitle
-        : room.Votes.Open is not null ? Rulebook.VoteRunning
-        : room.Votes.All.Length >= MostVotes ? Rulebook.VoteTooMany
+        : !room.TakesVotes ? GatheringRefusals.NotOpen
+        : PlainText.CodePoints(asked.Note) > RoomLimits.DecisionCodePoints ? VoteRefusals.Title
+        : room.Votes.Open is not null ? VoteRefusals.Running
+        : room.Votes.All.Length >= MostVotes ? VoteRefusals.TooMany
         : null;
 
     private async Task<VoteAnswer> Close(Room room, Draft draft, Actor by, BallotBox box, Marks hands) => box.Vote switch
     {
         { State: VoteState.Closed } => VoteAnswer.Done,
-        { State: VoteState.Void } => Rulebook.VoteOver,
-        { Method: VoteMethod.Paper } => Rulebook.VoteOnPaper,
-        { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost => Rulebook.VoteFewBallots,
-        _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(Rulebook.VoteHands, "hands"),
+        { State: VoteState.Void } => VoteRefusals.Over,
+        { Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
+        { Method: VoteMethod.Phone } when box.Ballots < Gates.FewestOnPhones && !box.Lost => VoteRefusals.FewBallots,
+        _ when hands.Total > room.Votes.HandsLeft() => new VoteAnswer(VoteRefusals.Hands, "hands"),
         _ => await Conclude(room, draft, by, box, hands, confirmed: null),
     };
 
     private static VoteAnswer Void(Room room, Draft draft, Actor by, BallotBox box, string? typed) => box.Vote.State switch
     {
         VoteState.Void => VoteAnswer.Done,
-        VoteState.Closed => Rulebook.VoteOver,
-        _ => VoteText.Line(typed) is { } reason ? new Voting(room, draft).Void(box, by.Member, reason) : new VoteAnswer(Rulebook.VoteReason, "reason"),
+        VoteState.Closed => VoteRefusals.Over,
+        _ => VoteText.Line(typed) is { } reason ? new Voting(room, draft).Void(box, by.Member, reason) : new VoteAnswer(VoteRefusals.Reason, "reason"),
     };
 
     private static VoteAnswer Enter(Room room, Draft draft, Actor by, BallotBox box, PaperCount count) => box switch
     {
-        _ when room.AskChair(by) is not null && !box.IsScrutineer(by.Member) => Rulebook.VoteScrutineerOnly,
-        { Vote.Method: not VoteMethod.Paper } => Rulebook.VoteNotPaper,
-        { IsOpen: false } => Rulebook.VoteOver,
+        _ when room.AskChair(by) is not null && !box.IsScrutineer(by.Member) => VoteRefusals.ScrutineerOnly,
+        { Vote.Method: not VoteMethod.Paper } => VoteRefusals.NotPaper,
+        { IsOpen: false } => VoteRefusals.Over,
         _ => new Voting(room, draft).Enter(by, box, count),
     };
 
@@ -103,7 +103,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
     {
         if (!box.IsScrutineer(by.Member))
         {
-            return Rulebook.VoteScrutineerOnly;
+            return VoteRefusals.ScrutineerOnly;
         }
 
         if (box.Vote.Confirmed?.Contains(by.Member) == true)
@@ -113,12 +113,12 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
         if (box.Rolls.Entered?.Version != version)
         {
-            return box.IsOpen ? Rulebook.VoteRecounted : Rulebook.VoteOver;
+            return box.IsOpen ? VoteRefusals.Recounted : VoteRefusals.Over;
         }
 
         if (box.CountFavours(by.Member))
         {
-            return Rulebook.VoteScrutineerElected;
+            return VoteRefusals.ScrutineerElected;
         }
 
         string[] confirmed = [.. box.Vote.Confirmed!, by.Member];
@@ -132,7 +132,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
         var voting = new Voting(room, draft);
         if (voting.IsLost(box))
         {
-            return Rulebook.VoteOver;
+            return VoteRefusals.Over;
         }
 
         var counted = box.Counted(hands, room.Votes.OpinionsOn(box.Vote)?.Sum ?? Marks.None) with { Confirmed = confirmed };
@@ -144,7 +144,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
     {
         if (!room.RunsVotes(by) || !room.Charter.IsAhead(room.Terms, draft.At))
         {
-            return room.RunsVotes(by) ? Rulebook.HasOpened : Rulebook.ChairOnly;
+            return room.RunsVotes(by) ? GatheringRefusals.HasOpened : AgendaRefusals.ChairOnly;
         }
 
         var announced = room.Votes.Announced.Find(one => one.Vote.Subject == asked.Subject);
@@ -160,7 +160,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
             var offers = await Offers(MeetingOf(room, draft.At));
             if (Array.Find(offers, one => one.Subject == asked.Subject && one.Topic is VoteTopics.Admission or VoteTopics.Conversion) is not { } vote)
             {
-                return Rulebook.VoteTopic;
+                return VoteRefusals.Topic;
             }
 
             room.Votes.Announced.Add(new WrittenOpinions(vote));
@@ -174,7 +174,7 @@ internal sealed class VoteClerk(IEnumerable<IVoteTopic> topics, PhonePermissions
 
     private static VoteAnswer Opine(Room room, Draft draft, Actor by, SendOpinion opinion)
     {
-        if ((room.Charter.IsAhead(room.Terms, draft.At) ? room.AskVoter(by) : Rulebook.OpinionLate) is { } refusal)
+        if ((room.Charter.IsAhead(room.Terms, draft.At) ? room.AskVoter(by) : VoteRefusals.OpinionLate) is { } refusal)
         {
             return refusal;
         }

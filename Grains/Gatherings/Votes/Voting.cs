@@ -22,7 +22,7 @@ internal sealed class Voting(Room room, Draft draft)
 
         if (Scrutineers(asked, motion) is not { } scrutineers)
         {
-            return new VoteAnswer(Rulebook.VoteScrutineers, "scrutineers");
+            return new VoteAnswer(VoteRefusals.Scrutineers, "scrutineers");
         }
 
         var needed = Gates.Ayes(rolls.Majority, voters, present);
@@ -73,12 +73,12 @@ internal sealed class Voting(Room room, Draft draft)
     {
         if (count.Lines.Length != box.Lines)
         {
-            return new VoteAnswer(Rulebook.PaperLine, "lines");
+            return new VoteAnswer(VoteRefusals.PaperLine, "lines");
         }
 
         if (!box.AreElectable([.. count.WriteIns.Select(static one => one.Person)]))
         {
-            return new VoteAnswer(Rulebook.PaperWriteIns, "writeIns");
+            return new VoteAnswer(VoteRefusals.PaperWriteIns, "writeIns");
         }
 
         if (PaperDesk.Check(count, box.Rolls.Came.Count, box.Seats) is { } wrong)
@@ -193,16 +193,16 @@ internal sealed class Voting(Room room, Draft draft)
     {
         if (voters == 0)
         {
-            return Rulebook.VoteNoBase;
+            return VoteRefusals.NoBase;
         }
 
         if (present >= gate)
         {
-            return method == VoteMethod.Phone && present < Gates.FewestOnPhones ? Rulebook.VoteFewPhones : null;
+            return method == VoteMethod.Phone && present < Gates.FewestOnPhones ? VoteRefusals.FewPhones : null;
         }
 
         var (zh, en) = method == VoteMethod.Paper ? ("在现场", "on site") : ("到会", "present");
-        return Rulebook.VoteGate with
+        return VoteRefusals.Gate with
         {
             Zh = $"还差 {gate - present} 人：这项表决需 {gate} 人{zh}。",
             En = $"{gate - present} more needed: this vote needs {gate} voters {en}.",
@@ -211,10 +211,10 @@ internal sealed class Voting(Room room, Draft draft)
 
     private static Refusal? AskBallot(BallotBox box, Attendee who) => box switch
     {
-        { IsOpen: false } or { Lost: true } => Rulebook.VoteOver,
-        { Vote.Method: VoteMethod.Paper } => Rulebook.VoteOnPaper,
-        _ when box.HasVoted(who.Member) => Rulebook.VoteCast,
-        _ => who.Inside ? null : Rulebook.NotInside,
+        { IsOpen: false } or { Lost: true } => VoteRefusals.Over,
+        { Vote.Method: VoteMethod.Paper } => VoteRefusals.OnPaper,
+        _ when box.HasVoted(who.Member) => VoteRefusals.Cast,
+        _ => who.Inside ? null : GatheringRefusals.NotInside,
     };
 
     /// <summary>Null if the people named can't do it.</summary>

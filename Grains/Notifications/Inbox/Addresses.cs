@@ -25,7 +25,7 @@ public sealed class Addresses(
         };
         if (address is null)
         {
-            return (Rulebook.AddressShape, null);
+            return (AddressRefusals.Shape, null);
         }
 
         var (code, now) = (RandomNumberGenerator.GetInt32(1_000_000).ToString("D6", CultureInfo.InvariantCulture), clock.Now());
@@ -50,7 +50,7 @@ public sealed class Addresses(
         var sent = channel == Way.Sms
             ? await sms.Send($"code/{member}/{now.ToUnixTimeMilliseconds()}", address, sms.Settings.Code, new { code }) is Outcome.Sent or Outcome.Unknown
             : (await mail.Send([address], $"验证码 {code}", $"验证码 {code}，5 分钟内有效。如果不是你在操作，请忽略这封邮件。\n")).Missed.Count == 0;
-        return (sent ? null : Rulebook.AddressSilent, null);
+        return (sent ? null : AddressRefusals.Silent, null);
     }
 
     /// <summary>Links the address if this is the code that was sent there.</summary>
@@ -58,7 +58,7 @@ public sealed class Addresses(
     {
         if (await Try(member, channel, code) is not { } right)
         {
-            return Rulebook.AddressCode;
+            return AccountRefusals.AddressCode;
         }
 
         DateTimeOffset? until = channel == Way.Sms ? clock.Now().AddMonths((await policies.Now()).ProofMonths) : null;
@@ -75,7 +75,7 @@ public sealed class Addresses(
                     """)
                 .Audit(AccountActions.Link, member, channel.ToString()),
             member);
-        return refusal == Rulebook.Overtaken ? Rulebook.AddressCode : refusal;
+        return refusal == Rulebook.Overtaken ? AccountRefusals.AddressCode : refusal;
     }
 
     /// <summary>Counts a try at the member's latest code, which is valid for five minutes and five tries. Null unless it is right.</summary>

@@ -58,7 +58,7 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
     {
         if (outside.Read(url) is not { } address)
         {
-            return (Rulebook.OutsideAddress, null);
+            return (AddressRefusals.OutsideAddress, null);
         }
 
         var made = new WebhookSecret(Ids.New("w-"), $"whsec_{Convert.ToBase64String(RandomNumberGenerator.GetBytes(SecretBytes))}");

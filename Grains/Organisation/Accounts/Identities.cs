@@ -85,8 +85,8 @@ public sealed class Identities(HubDatabase database, CommandRunner commands, IOr
     {
         var staffNumber = RosterWords.ToStaffNumber(asked.StaffNumber);
         var refusal = await organisation.Actor(member, default) is not { } actor || Rights.AskPersonnel(by, actor.Path) is not null ? Rulebook.NotFound
-            : AccountRules.AskCode(by, actor) is not null ? Rulebook.StaffNumberAbove
-            : staffNumber is null && !string.IsNullOrWhiteSpace(asked.StaffNumber) ? Rulebook.StaffNumberShape
+            : AccountRules.AskCode(by, actor) is not null ? AccountRefusals.StaffNumberAbove
+            : staffNumber is null && !string.IsNullOrWhiteSpace(asked.StaffNumber) ? AccountRefusals.StaffNumberShape
             : null;
         return refusal is not null ? refusal
             : (await StaffNumberOf(member, default)).Text == staffNumber ? new Changes()

@@ -54,7 +54,7 @@ public sealed class MessagePolicies(HubDatabase database, CommandRunner commands
             ?? (PlainText.CodePoints(reason) is 0 or > MessagePolicy.TextCodePoints || PlainText.CodePoints(source) is 0 or > MessagePolicy.TextCodePoints ? Rulebook.PolicyReason
             : asked.Founded is < 0 or > MessagePolicy.FoundedMost || asked.Sms < 0 || asked.ProofMonths is < 1 or > MessagePolicy.ProofMonthsMost
                 || asked.OutsideDays is < 1 or > MessagePolicy.OutsideDaysMost || asked.FactorOver < 0 || !Moments.Is(asked.Since) ? Rulebook.Invalid
-            : asked.Version != last.Version ? Rulebook.VotePolicyVersion
+            : asked.Version != last.Version ? OfficeRefusals.VotePolicyVersion
             : null);
         return refusal is not null ? refusal : new Changes()
             .Must($"""

@@ -117,7 +117,7 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
         if (await database.First<(string Secret, int Failures, DateTimeOffset NextAt)?>(
             $"select secret, failures, next_at from authenticator where member = {member}") is not { } app)
         {
-            return (Rulebook.FactorWrong, null);
+            return (AccountRefusals.FactorWrong, null);
         }
 
         // Counted before it is looked at, so that many at once are no way round.
@@ -125,12 +125,12 @@ public sealed class SecondFactors(HubDatabase database, TimeProvider clock) : IF
         if (app.NextAt > now || await database.Execute(
             $"update authenticator set failures = failures + 1, next_at = {now + wait} where member = {member} and failures = {app.Failures}") == 0)
         {
-            return (Rulebook.SignInTooMany, app.NextAt > now ? app.NextAt - now : TimeSpan.FromSeconds(1));
+            return (AccountRefusals.SignInTooMany, app.NextAt > now ? app.NextAt - now : TimeSpan.FromSeconds(1));
         }
 
         return Authenticator.StepOf(app.Secret, code, now) is { } step
             && await database.Execute($"update authenticator set step = {step}, failures = 0, next_at = 0 where member = {member} and step < {step}") > 0
-            ? (null, null) : (Rulebook.FactorWrong, null);
+            ? (null, null) : (AccountRefusals.FactorWrong, null);
     }
 
     /// <summary>Uses up the recovery code whose hash fits. False: none does.</summary>

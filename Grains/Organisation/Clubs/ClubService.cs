@@ -117,15 +117,15 @@ public sealed class ClubService(CommandRunner commands, HubDatabase database, IO
 
     private static Refusal? AskLink(Actor by, NodeRow? branch, ClubRow? club) =>
         AskSeen(by, branch, club) ?? TreeRules.AskBelow(by, branch!.Path)
-            ?? (!Takes(branch.Kind) ? Rulebook.ClubBranch
-            : club!.Linked > 0 ? Rulebook.TreeSame
-            : club.Branches >= BranchesMost ? Rulebook.ClubMost
-            : club.Own == 0 ? Rulebook.ClubMember
+            ?? (!Takes(branch.Kind) ? ClubRefusals.Branch
+            : club!.Linked > 0 ? TreeRefusals.Same
+            : club.Branches >= BranchesMost ? ClubRefusals.Most
+            : club.Own == 0 ? ClubRefusals.Member
             : null);
 
     private static Refusal? AskUnlink(Actor by, NodeRow? branch, ClubRow? club) =>
         AskSeen(by, branch, club)
-            ?? (!Leads(by, club!.Id) && TreeRules.AskBelow(by, branch!.Path) is not null ? Rulebook.ClubOfficer : club.Linked == 0 ? Rulebook.TreeSame : null);
+            ?? (!Leads(by, club!.Id) && TreeRules.AskBelow(by, branch!.Path) is not null ? ClubRefusals.Officer : club.Linked == 0 ? TreeRefusals.Same : null);
 
     // For who neither sees the branch nor leads the club there is no such link.
     private static Refusal? AskSeen(Actor by, NodeRow? branch, ClubRow? club) =>

@@ -60,8 +60,8 @@ public sealed class EnterpriseService(
 
             var id = asked.Id!;
             var refusal = TreeRules.AskBelow(by, node.Path)
-                ?? (id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal) ? Rulebook.EnterpriseId : fields.Ask())
-                ?? (!Covers(node.Kind) ? Rulebook.EnterpriseCover : await registry.One(id) is not null ? Rulebook.Conflict : null);
+                ?? (id.Length != IdLength || !id.StartsWith("e-", StringComparison.Ordinal) ? EnterpriseRefusals.Id : fields.Ask())
+                ?? (!Covers(node.Kind) ? EnterpriseRefusals.Cover : await registry.One(id) is not null ? Rulebook.Conflict : null);
             return refusal is not null ? refusal : TreeService.Touch(node.Id)
                 .Must($"""
                     insert into enterprise (id, name, region, industry, staff, state, node, cover, registered_at, kind, large)
@@ -96,7 +96,7 @@ public sealed class EnterpriseService(
             }
 
             var refusal = TreeRules.AskBelow(by, node.Path)
-                ?? (node.Id == enterprise.Node ? Rulebook.TreeSame : !Covers(node.Kind) ? Rulebook.EnterpriseCover : null);
+                ?? (node.Id == enterprise.Node ? TreeRefusals.Same : !Covers(node.Kind) ? EnterpriseRefusals.Cover : null);
             if (refusal is not null)
             {
                 return refusal;
@@ -128,11 +128,11 @@ public sealed class EnterpriseService(
             var declared = await registry.Declared(id);
             if (declared.Any(d => member is null ? d.Member is null && d.Name == name : d.Member == member))
             {
-                return Rulebook.EnterpriseDeclared;
+                return EnterpriseRefusals.Declared;
             }
 
             var declaration = Ids.New("d-");
-            return declared.Count >= DeclaredMost ? Rulebook.EnterpriseDeclaredMost : TreeService.Touch(enterprise.Node)
+            return declared.Count >= DeclaredMost ? EnterpriseRefusals.DeclaredMost : TreeService.Touch(enterprise.Node)
                 .Must($"""
                     insert into enterprise_member (id, enterprise, name, category, member, at)
                     values ({declaration}, {id}, {name}, {category}, nullif({member ?? ""}, ''), {change.At})
@@ -155,17 +155,17 @@ public sealed class EnterpriseService(
         {
             if (enterprise.Cover == UnitCover.Own || enterprise.HolderId is not null)
             {
-                return enterprise.Cover == UnitCover.Own ? Rulebook.EnterpriseHasBranch : Rulebook.SeatTaken;
+                return enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch : EnterpriseRefusals.SeatTaken;
             }
 
             var (member, refusal) = await Person(asked.Number, name);
             if (refusal is not null || member is null)
             {
-                return refusal ?? Rulebook.EnterpriseMember;
+                return refusal ?? EnterpriseRefusals.Member;
             }
 
             var (node, head) = (enterprise.Node, await organisation.Actor(member, default));
-            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category) ? Rulebook.SeatMember : TreeService.Touch(node, member)
+            return head is not null && head.Node == node && Rights.IsPartyMember(head.Category) ? EnterpriseRefusals.SeatMember : TreeService.Touch(node, member)
                 .Must(Note(id, "seated", change))
                 .Must($"update enterprise set holder = {member}, seat = {node} where id = {id} and holder is null")
                 .May($"""
@@ -178,7 +178,7 @@ public sealed class EnterpriseService(
 
     public Task<OrganisationAnswer> EndSeat(Actor by, string id, EndSeat asked) =>
         Change(by, id, asked.RequestId, SeatActions.End, $"end-seat {id}", async (enterprise, change) =>
-            enterprise.HolderId is null ? Rulebook.SeatNone
+            enterprise.HolderId is null ? EnterpriseRefusals.SeatNone
             : Vacate(TreeService.Touch(enterprise.Seat, enterprise.HolderId), enterprise, change).Answer(OrganisationAnswer.Text(id)));
 
     public Task<OrganisationAnswer> End(Actor by, string id, EndEnterprise asked) =>
@@ -194,13 +194,13 @@ public sealed class EnterpriseService(
 
                 if (into.State != EnterpriseState.Active)
                 {
-                    return Rulebook.EnterpriseEnded;
+                    return EnterpriseRefusals.Ended;
                 }
             }
 
             // Its own organisation ends by the same rules as any other; without a target it stays, and so do its members.
             var fold = string.IsNullOrEmpty(asked.To) ? new Changes().Answer(OrganisationAnswer.Text(id))
-                : enterprise.Cover != UnitCover.Own ? Rulebook.TreeTarget
+                : enterprise.Cover != UnitCover.Own ? TreeRefusals.Target
                 : await tree.Fold(by, enterprise.Node, asked.To, "merged", change);
             if (fold.Refusal is not null)
             {
@@ -240,10 +240,10 @@ public sealed class EnterpriseService(
 
         var cover = asked.Kind == NodeKind.JointBranch ? UnitCover.Joint : UnitCover.Own;
         var refusal = TreeRules.AskBelow(by, enterprise.NodePath)
-            ?? (enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
-            : asked.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee) ? Rulebook.TreeKind
-            : enterprise.Cover == UnitCover.Own ? Rulebook.EnterpriseHasBranch
-            : cover == UnitCover.Own && enterprise.Full < policy.Value.FullForBranch ? Rulebook.EnterpriseFull
+            ?? (enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+            : asked.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.GeneralBranch or NodeKind.Committee) ? TreeRefusals.Kind
+            : enterprise.Cover == UnitCover.Own ? EnterpriseRefusals.HasBranch
+            : cover == UnitCover.Own && enterprise.Full < policy.Value.FullForBranch ? EnterpriseRefusals.Full
             : null);
         if (refusal is not null)
         {
@@ -283,7 +283,7 @@ public sealed class EnterpriseService(
         tree.Run(by, request, action, subject, async change =>
             await registry.One(id) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.NotFound
             : TreeRules.AskBelow(by, enterprise.NodePath) is { } refusal ? refusal
-            : enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
+            : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : await decide(enterprise, change));
 
     private static Changes Cover(Changes changes, string id, string node, UnitCover cover, TreeEvent change) => changes
@@ -315,7 +315,7 @@ public sealed class EnterpriseService(
 
         return RegistrationNumber.Parse(typed, out var number) is { } refusal ? (null, refusal)
             : await database.First<string>($"select id from member where number = {number} and name = {name}") is { } member ? (member, null)
-            : (null, Rulebook.EnterpriseMember);
+            : (null, EnterpriseRefusals.Member);
     }
 
     internal static bool Covers(NodeKind kind) => TreeRules.InTree(kind) && kind is not (NodeKind.Group or NodeKind.Alliance);
@@ -334,8 +334,8 @@ public sealed class EnterpriseService(
 
         public Refusal? Ask() =>
             !Enum.IsDefined(Kind ?? UnitKind.Company) ? Rulebook.Invalid
-            : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? Rulebook.EnterpriseName
-            : PlainText.CodePoints(Region) > FieldMost || PlainText.CodePoints(Industry) > FieldMost || Staff is < 0 or > StaffMost ? Rulebook.EnterpriseFields
+            : PlainText.CodePoints(Name) is 0 or > RosterPath.NameMost ? EnterpriseRefusals.Name
+            : PlainText.CodePoints(Region) > FieldMost || PlainText.CodePoints(Industry) > FieldMost || Staff is < 0 or > StaffMost ? EnterpriseRefusals.Fields
             : null;
 
         public override string ToString() => $"{Staff}{Kind}{Large} {Region} {Industry} {Name}";

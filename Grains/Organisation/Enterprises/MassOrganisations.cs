@@ -25,10 +25,10 @@ public sealed class MassOrganisations(CommandRunner commands, HubDatabase databa
         }
 
         var changes = new Changes().Audit(EnterpriseActions.Mass, id, $"{asked.Kind} {asked.FoundedOn:O}").TellPage(enterprise.Node, "coverage", id);
-        return enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
-            : asked.Kind is not { } kind || !Enum.IsDefined(kind) || asked.FoundedOn < Earliest || asked.FoundedOn > calendar.DateOf(now) ? Rulebook.MassFounded
+        return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+            : asked.Kind is not { } kind || !Enum.IsDefined(kind) || asked.FoundedOn < Earliest || asked.FoundedOn > calendar.DateOf(now) ? EnterpriseRefusals.MassFounded
             : asked.FoundedOn is not { } day ? changes.May($"delete from mass_organisation where enterprise = {id} and kind = {kind}")
-            : (await Of(id)).Any(it => it.Kind == kind) ? Rulebook.MassEntered
+            : (await Of(id)).Any(it => it.Kind == kind) ? EnterpriseRefusals.MassEntered
             : changes.Must(Founded(id, kind, day, by.Member, now));
     });
 

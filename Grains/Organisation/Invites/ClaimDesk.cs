@@ -33,7 +33,7 @@ public sealed class ClaimDesk(CommandRunner commands, HubDatabase database, Priv
 
             var chosen = (await Judged(by, node.Path, now)).FindAll(it => asked.Claims.Contains(it.Claim.Id));
             return chosen.Count < asked.Claims.Distinct().Count() || (confirm && !chosen.TrueForAll(static it => it.MayBeConfirmed))
-                ? Rulebook.InvitationClaim
+                ? InvitationRefusals.Claim
                 : chosen.Aggregate(await news.Around(node.Path), (all, it) => all.Then(confirm ? Confirm(by, it, now) : Refuse(node, it)));
         });
 

@@ -27,7 +27,7 @@ public sealed class Claims(CommandRunner commands, HubDatabase database, Invitat
     {
         var now = clock.Now();
         Sql waiting = $"select count(*) from account_claim where node = {node.Id} and state = 'Waiting' and until > {now}";
-        return await database.First<long>(waiting) >= WaitingMost ? Rulebook.InvitationCrowded : await commands.Run(
+        return await database.First<long>(waiting) >= WaitingMost ? InvitationRefusals.Crowded : await commands.Run(
             (await news.Around(node.Path)).May($"""
                 insert into account_claim (id, node, name, phone, hash, digits, state, at, until)
                 values ({SessionToken.IdOf(ticket)}, {node.Id}, {name}, {phone}, {hash}, {RandomNumberGenerator.GetString("0123456789", 4)},

@@ -23,7 +23,7 @@ public sealed class Slips(
         var (members, until) = (await organisation.Actors(ids, default), clock.Now() + AccountLimits.CodeLife);
         var refusal = ids.Select(id => members.TryGetValue(id, out var it) && it.Path.StartsWith(node.Path, StringComparison.Ordinal)
             ? AccountRules.AskCode(by, it) : Rulebook.NotFound).FirstOrDefault(static it => it is not null);
-        if ((refusal ?? (await AnyJoined(ids) ? Rulebook.InvitationJoined : null)) is { } refused)
+        if ((refusal ?? (await AnyJoined(ids) ? InvitationRefusals.Joined : null)) is { } refused)
         {
             return (refused, until);
         }
@@ -58,7 +58,7 @@ public sealed class Slips(
             .Then(await news.Around(holder.Member.Path))
             .Audit(InvitationActions.Join, member);
         var refusal = await commands.Run(changes, member);
-        return refusal == Rulebook.Overtaken ? Rulebook.InvitationSlip : refusal;
+        return refusal == Rulebook.Overtaken ? InvitationRefusals.Slip : refusal;
     }
 
     // Case, spaces and dashes do not matter, as in a sign-in code.

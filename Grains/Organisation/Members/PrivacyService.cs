@@ -43,7 +43,7 @@ public sealed class PrivacyService(CommandRunner commands, HubDatabase database)
         string[] names = [.. typed.Select(static name => PlainText.Clean(name!)).Where(static name => name.Length > 0).Distinct(StringComparer.Ordinal)];
         if (names.Length > PrivacySettings.ConflictsMost || names.Any(static name => PlainText.CodePoints(name) > PrivacySettings.NameCodePoints))
         {
-            return Rulebook.PrivacyNames;
+            return PrivacyRefusals.Names;
         }
 
         var changes = new Changes()

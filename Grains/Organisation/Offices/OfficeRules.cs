@@ -17,22 +17,22 @@ public static class OfficeRules
         }
 
         return Rights.AskAppoint(by, role, node.Kind, node.Path)
-            ?? (!Has(node.Kind, role) ? Rulebook.OfficeRole
-            : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? Rulebook.OfficeTerm
+            ?? (!Has(node.Kind, role) ? OfficeRefusals.Role
+            : asked.Years is < OfficeService.YearsLeast or > OfficeService.YearsMost ? OfficeRefusals.Term
             : holder is null ? Rulebook.NotFound
-            : holder.Member == by.Member ? Rulebook.OfficeSelf
+            : holder.Member == by.Member ? OfficeRefusals.Self
             : AskHolder(by, role, node.Kind, node.Path, holder.Category, holder.Relation,
                 holder.Path.StartsWith(Reach(by, node.Path), StringComparison.Ordinal))
-            ?? (running.Any(o => o.Role == role && o.Member == holder.Member) ? Rulebook.OfficeHeld
-            : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary) ? Rulebook.OfficeSecretary
-            : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null ? Rulebook.OfficeElected
+            ?? (running.Any(o => o.Role == role && o.Member == holder.Member) ? OfficeRefusals.Held
+            : role == Role.Secretary && running.Any(static o => o.Role == Role.Secretary) ? OfficeRefusals.Secretary
+            : GiveReason.Clean(asked.Reason, required: Rights.IsElected(role, node.Kind)) is null ? OfficeRefusals.Elected
             : null));
     }
 
     /// <summary>Null: the officer may give this post of a node to somebody new in this standing, whose roster is the node's or one below it.</summary>
     public static Refusal? AskPost(Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation) =>
         Rights.AskAppoint(by, role, kind, nodePath)
-        ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true) : Rulebook.OfficeRole);
+        ?? (Has(kind, role) ? AskHolder(by, role, kind, nodePath, category, relation, isInReach: true) : OfficeRefusals.Role);
 
     /// <summary>Null: the post may be ended by this person, its holder or who may appoint to it.</summary>
     /// <param name="running">The post, if it runs.</param>
@@ -46,8 +46,8 @@ public static class OfficeRules
         var own = by.Member == asked.Member;
         return node is null ? Rulebook.NotFound
             : !own && Rights.AskAppoint(by, role, node.Kind, node.Path) is { } notYours ? IsThere(by, node) ? notYours : Rulebook.NotFound
-            : running is null ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound : Rulebook.OfficeEnded
-            : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0) ? Rulebook.OfficeReason
+            : running is null ? own && !Rights.Belongs(by, node.Path) ? Rulebook.NotFound : OfficeRefusals.Ended
+            : PlainText.CodePoints(reason) > OfficeService.ReasonCodePoints || (!own && reason.Length == 0) ? OfficeRefusals.Reason
             : null;
     }
 
@@ -63,10 +63,10 @@ public static class OfficeRules
     // a branch brings in guests itself: if it gave them posts too, one officer could be two wherever two have to agree.
     internal static Refusal? AskHolder(
         Actor by, Role role, NodeKind kind, string nodePath, Category category, Relation relation, bool isInReach) =>
-        role == Role.Instructor && !Rights.IsPartyMember(category) ? Rulebook.RightNotMember
-        : role == Role.Finance && !Rights.IsPartyMember(category) ? Rulebook.OfficeFinance
-        : role != Role.Instructor && !isInReach ? Rulebook.OfficePlace
-        : Rights.IsPostOfWork(role) ? relation == Relation.Registered ? null : DataRights.AskStanding(by, kind, nodePath) is null ? null : Rulebook.OfficeConfirmed
+        role == Role.Instructor && !Rights.IsPartyMember(category) ? RightRefusals.NotMember
+        : role == Role.Finance && !Rights.IsPartyMember(category) ? OfficeRefusals.Finance
+        : role != Role.Instructor && !isInReach ? OfficeRefusals.Place
+        : Rights.IsPostOfWork(role) ? relation == Relation.Registered ? null : DataRights.AskStanding(by, kind, nodePath) is null ? null : OfficeRefusals.Confirmed
         : Rights.Ask(category, relation, Right.Stand);
 
     public static bool Has(NodeKind kind, Role role) => Enum.IsDefined(role) && kind switch

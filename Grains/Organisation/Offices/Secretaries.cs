@@ -48,7 +48,7 @@ public sealed class Secretaries(HubDatabase database, IJournal journal)
     /// <summary>The member takes the post from whoever has it, without a term, like an imported post.</summary>
     internal static async Task<Changes> Appointment(HubDatabase database, Actor member, NodeRow node, DateTimeOffset now)
     {
-        if ((OfficeRules.Has(node.Kind, Role.Secretary) ? Rights.Ask(member.Category, member.Relation, Right.Stand) : Rulebook.OfficeRole)
+        if ((OfficeRules.Has(node.Kind, Role.Secretary) ? Rights.Ask(member.Category, member.Relation, Right.Stand) : OfficeRefusals.Role)
             is { } refusal)
         {
             return refusal;

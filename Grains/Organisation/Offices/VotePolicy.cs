@@ -51,11 +51,11 @@ public sealed class VotePolicyService(CommandRunner commands, HubDatabase databa
         node is null || !node.Path.StartsWith("/b-", StringComparison.Ordinal) ? Rulebook.NotFound
         : DataRights.AskVotes(by, node.Kind, node.Path) is { } notYours
             ? Rights.Belongs(by, node.Path) || Rights.IsOfficerOf(by, node.Path) ? notYours : Rulebook.NotFound
-        : PlainText.CodePoints(reason) is 0 or > VotePolicy.ReasonCodePoints ? Rulebook.VotePolicyReason
+        : PlainText.CodePoints(reason) is 0 or > VotePolicy.ReasonCodePoints ? OfficeRefusals.VotePolicyReason
         : !Moments.Is(asked.Since) || !Moments.Is(asked.Until)
             || (asked.Allowed && (asked.Until <= now || asked.Until <= asked.Since || asked.Until - asked.Since > VotePolicy.Longest.TotalMilliseconds))
-            ? Rulebook.VotePolicyTime
-        : asked.Version != version ? Rulebook.VotePolicyVersion
+            ? OfficeRefusals.VotePolicyTime
+        : asked.Version != version ? OfficeRefusals.VotePolicyVersion
         : null;
 }
 

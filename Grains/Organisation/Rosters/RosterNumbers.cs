@@ -29,7 +29,7 @@ internal sealed class RosterNumbers
         var line = at.Line;
         if (RegistrationNumber.Parse(cell, out number) is { } refusal)
         {
-            return refusal.Rule == Rulebook.NumberShape.Rule ? RosterProblem.NumberShape(line) : RosterProblem.NumberCheck(line);
+            return refusal.Rule == RightRefusals.NumberShape.Rule ? RosterProblem.NumberShape(line) : RosterProblem.NumberCheck(line);
         }
         if (MonthOf(number) is null)
         {

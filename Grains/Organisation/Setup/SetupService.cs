@@ -37,12 +37,12 @@ public sealed class SetupService(
 
         if (TreeRules.Name(asked.Name) is not { Length: > 0 } name)
         {
-            return Rulebook.TreeName;
+            return TreeRefusals.Name;
         }
 
         if (await People() > 0)
         {
-            return Rulebook.SetupPeople;
+            return SetupRefusals.People;
         }
 
         var there = await database.First<string>($"select id from node where parent is null and substr(path, 1, 3) = '/b-'");
@@ -97,7 +97,7 @@ public sealed class SetupService(
             .Then(Joining.Open(member, hash, officer: null, now))
             .Then(root.Kind == NodeKind.Branch ? Prepare(root.Id, now) : new Changes())
             .Audit(SetupActions.Finish, member));
-        return refusal == Rulebook.Overtaken ? Rulebook.SetupLink : refusal;
+        return refusal == Rulebook.Overtaken ? SetupRefusals.Link : refusal;
     }
 
     private Changes Prepare(string branch, DateTimeOffset now) =>

@@ -60,12 +60,12 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
         var (name, now) = (PlainText.Clean(asked.Name), clock.Now());
         if (PlainText.CodePoints(name) is 0 or > NameCodePoints || asked is not { Scopes: [_, ..] scopes, Days: > 0 and <= DaysMost } || !scopes.All(Enum.IsDefined))
         {
-            return (Rulebook.TokenForm, null);
+            return (TokenRefusals.Form, null);
         }
 
         if (asked.Node is not null && (scopes is not [TokenScope.Post] || (await BotChats(by, CancellationToken.None)).All(chat => chat.Node != asked.Node)))
         {
-            return (Rulebook.TokenBot, null);
+            return (TokenRefusals.Bot, null);
         }
 
         var (id, secret) = (Ids.New(asked.Node is null ? "k-" : Bots.Prefix), Prefix + SessionToken.Create());
@@ -81,7 +81,7 @@ public sealed class ApiTokens(HubDatabase database, CommandRunner commands, IMem
                     """)
                 .Audit(TokenActions.Add, asked.Node ?? by.Member, id),
             by.Member);
-        return refusal is null ? (null, new ShownOnce(secret)) : (refusal == Rulebook.Overtaken ? Rulebook.TokenMost : refusal, null);
+        return refusal is null ? (null, new ShownOnce(secret)) : (refusal == Rulebook.Overtaken ? TokenRefusals.Most : refusal, null);
     }
 
     public Task<Refusal?> Revoke(Actor by, string id) => Revoke(by.Member, $"t.id = {id} and (t.member = {by.Member} or t.node in {Led(by)})");

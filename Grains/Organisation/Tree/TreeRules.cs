@@ -11,7 +11,7 @@ public static class TreeRules
 
     /// <summary>Whether the officer shapes what stands below <paramref name="path"/>: an office there or above.</summary>
     public static Refusal? AskBelow(Actor actor, string path) =>
-        actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.TreeOfficer;
+        actor.Offices.Any(o => Shapes(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : TreeRefusals.Officer;
 
     /// <summary>Whether the officer may change the node itself: that is for the node above; a root has none, so its own officers may.</summary>
     public static Refusal? AskNode(Actor actor, string path) => AskBelow(actor, NodePaths.Above(path) ?? path);
@@ -38,7 +38,7 @@ public static class TreeRules
     /// <summary>Whether the officer may put a node of that kind on the line of this sector. Both sides have to be theirs.</summary>
     internal static Refusal? AskSector(Actor by, NodeKind kind, TreeNode? sector) =>
         sector is null ? Rulebook.NotFound
-        : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? Rulebook.TreeSector
+        : kind == NodeKind.Group || !LeadsSector(sector.Kind) ? TreeRefusals.Sector
         : AskBelow(by, sector.Path);
 
     /// <summary>A name as stored; empty where it is none.</summary>

@@ -42,13 +42,13 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
 
             var (id, sector) = (Ids.New("b-"), asked.SectorParent ?? "");
             var refusal = TreeRules.AskBelow(by, parent.Path)
-                ?? (name.Length == 0 ? Rulebook.TreeName
+                ?? (name.Length == 0 ? TreeRefusals.Name
                 : !TreeRules.InTree(kind) ? Rulebook.Invalid
-                : !RosterPath.MayStand(kind, parent.Kind) ? Rulebook.TreeKind
-                : TreeRules.Depth(parent.Path) + 1 > TreeRules.DepthMost ? Rulebook.TreeDepth
+                : !RosterPath.MayStand(kind, parent.Kind) ? TreeRefusals.Kind
+                : TreeRules.Depth(parent.Path) + 1 > TreeRules.DepthMost ? TreeRefusals.Depth
                 : sector.Length > 0 ? TreeRules.AskSector(by, kind, await tree.One(sector))
                 : null)
-                ?? (await IsNameTaken(parent.Id, name, "") ? Rulebook.TreeNameTaken : null);
+                ?? (await IsNameTaken(parent.Id, name, "") ? TreeRefusals.NameTaken : null);
             if (refusal is not null)
             {
                 return refusal;
@@ -72,9 +72,9 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
         return Run(by, asked.RequestId, TreeActions.Rename, $"rename {id} {name}", async change =>
             await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
             : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
-            : name.Length == 0 ? Rulebook.TreeName
-            : name == node.Name ? Rulebook.TreeSame
-            : node.Parent is not null && await IsNameTaken(node.Parent, name, id) ? Rulebook.TreeNameTaken
+            : name.Length == 0 ? TreeRefusals.Name
+            : name == node.Name ? TreeRefusals.Same
+            : node.Parent is not null && await IsNameTaken(node.Parent, name, id) ? TreeRefusals.NameTaken
             : Set(node, change, "renamed", "", $"name = {name}").Answer(OrganisationAnswer.Text(id)));
     }
 
@@ -88,10 +88,10 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
 
             var refusal = TreeRules.AskNode(by, node.Path)
                 ?? TreeRules.AskBelow(by, parent.Path)
-                ?? (node.Parent is null ? Rulebook.TreeRoot
-                : node.Parent == parent.Id ? Rulebook.TreeSame
-                : TreeRules.IsWithin(parent.Path, node.Path) ? Rulebook.TreeCycle
-                : !RosterPath.MayStand(node.Kind, parent.Kind) ? Rulebook.TreeKind
+                ?? (node.Parent is null ? TreeRefusals.Root
+                : node.Parent == parent.Id ? TreeRefusals.Same
+                : TreeRules.IsWithin(parent.Path, node.Path) ? TreeRefusals.Cycle
+                : !RosterPath.MayStand(node.Kind, parent.Kind) ? TreeRefusals.Kind
                 : null);
             if (refusal is not null)
             {
@@ -100,10 +100,10 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
 
             var reach = await Reach(node);
             var path = $"{parent.Path}{id}/";
-            return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.DepthMost ? Rulebook.TreeDepth
+            return TreeRules.Depth(path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.DepthMost ? TreeRefusals.Depth
                 // Where the sector's line follows the parent, it must not lead back here either.
-                : node.SectorParent is null && await IsAboveBySector(id, parent.Id) ? Rulebook.TreeCycle
-                : await IsNameTaken(parent.Id, node.Name, id) ? Rulebook.TreeNameTaken
+                : node.SectorParent is null && await IsAboveBySector(id, parent.Id) ? TreeRefusals.Cycle
+                : await IsNameTaken(parent.Id, node.Name, id) ? TreeRefusals.NameTaken
                 : Follow(Set(node, change, "moved", parent.Id, $"parent = {parent.Id}, path = {path}"), node.Path, path)
                     .Then(Touch(parent.Id))
                     .Answer(OrganisationAnswer.Text(id, reach.Nodes, reach.Members));
@@ -117,8 +117,8 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
             !string.IsNullOrEmpty(asked.To) ? await Fold(by, id, asked.To, "dissolved", change)
             : await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
             : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
-            : node.Parent is null ? Rulebook.TreeRoot
-            : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id) ? Rulebook.TreeNotEmpty
+            : node.Parent is null ? TreeRefusals.Root
+            : await Reach(node) is not { Own: 0, Children: 0, SectorChildren: 0 } || await IsNeeded(id) ? TreeRefusals.NotEmpty
             : End(await Farewells(Touch(id, node.Parent), id, change), id, "dissolved", "", change).Answer(OrganisationAnswer.Text(id, 1)));
 
     public Task<OrganisationAnswer> Sector(Actor by, string id, SetSector asked) =>
@@ -127,9 +127,9 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
             var sector = asked.Sector ?? "";
             return await tree.Seen(by, id) is not { } node ? Rulebook.NotFound
                 : TreeRules.AskNode(by, node.Path) is { } refusal ? refusal
-                : sector == (node.SectorParent ?? "") ? Rulebook.TreeSame
+                : sector == (node.SectorParent ?? "") ? TreeRefusals.Same
                 : sector.Length > 0 && TreeRules.AskSector(by, node.Kind, await tree.One(sector)) is { } unfit ? unfit
-                : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above) ? Rulebook.TreeCycle
+                : (sector.Length > 0 ? sector : node.Parent) is { } above && await IsAboveBySector(id, above) ? TreeRefusals.Cycle
                 : Set(node, change, "sector", sector, $"sector_parent = nullif({sector}, '')")
                     .Then(Touch(node.SectorParent, sector))
                     .Answer(OrganisationAnswer.Text(id));
@@ -171,9 +171,9 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
 
         var refusal = TreeRules.AskNode(by, node.Path)
             ?? TreeRules.AskNode(by, into.Path)
-            ?? (id == into.Id ? Rulebook.TreeSame
-            : node.Parent is null ? Rulebook.TreeRoot
-            : TreeRules.IsWithin(into.Path, node.Path) || await IsAboveBySector(id, into.Id) ? Rulebook.TreeCycle
+            ?? (id == into.Id ? TreeRefusals.Same
+            : node.Parent is null ? TreeRefusals.Root
+            : TreeRules.IsWithin(into.Path, node.Path) || await IsAboveBySector(id, into.Id) ? TreeRefusals.Cycle
             : null);
         if (refusal is not null)
         {
@@ -184,17 +184,17 @@ public sealed class TreeService(CommandRunner commands, HubDatabase database, Tr
         var kinds = await database.Query<string>($"select distinct kind from node where parent = {id} and dissolved_at is null");
         if (!TreeRules.Takes(into.Kind, node.Kind, reach) || kinds.Any(kind => !RosterPath.MayStand(Enum.Parse<NodeKind>(kind), into.Kind)))
         {
-            return Rulebook.TreeTarget;
+            return TreeRefusals.Target;
         }
 
         if (TreeRules.Depth(into.Path) + reach.Deepest - TreeRules.Depth(node.Path) > TreeRules.DepthMost)
         {
-            return Rulebook.TreeDepth;
+            return TreeRefusals.Depth;
         }
 
         if (await SharesChildName(id, into.Id))
         {
-            return Rulebook.TreeNameTaken;
+            return TreeRefusals.NameTaken;
         }
 
         var changes = Touch(id, node.Parent, into.Id)

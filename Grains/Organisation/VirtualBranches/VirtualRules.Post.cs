@@ -5,14 +5,14 @@ internal sealed partial class VirtualRules
 {
     // Here the place is that of the member to whom it is offered.
     private Changes Offer(Actor by, string? heir) =>
-        !Leads(by) ? Rulebook.VirtualLeaderOnly
-        : row.Election is not null ? Rulebook.VirtualElecting
-        : heir is not null && (heir == row.Secretary || !place.Member) ? Rulebook.VirtualHeir
+        !Leads(by) ? VirtualRefusals.LeaderOnly
+        : row.Election is not null ? VirtualRefusals.Electing
+        : heir is not null && (heir == row.Secretary || !place.Member) ? VirtualRefusals.Heir
         : Done(by, heir is null ? "kept" : "offered", VirtualActions.Offer, heir ?? "", heir, row.Heir).Save(row, Seen(row) with { Heir = heir });
 
     private Changes Accept(Actor by, long pledge) =>
-        row.Heir != by.Member || !place.Member ? Rulebook.VirtualOffer
-        : row.Election is not null ? Rulebook.VirtualElecting
+        row.Heir != by.Member || !place.Member ? VirtualRefusals.Offer
+        : row.Election is not null ? VirtualRefusals.Electing
         : (AskLeader(row.Kind, by) ?? AskPledge(pledge)) is { } refusal ? refusal
         : Done(by, "accepted", VirtualActions.HandOver, $"{row.Secretary} > {by.Member}")
             .Save(row, Seen(row) with { Secretary = by.Member, Heir = null })
@@ -30,7 +30,7 @@ internal sealed partial class VirtualRules
         var free = Enumerable.Range(0, election.Places.Count + 1).Except(election.Places.Values).First();
         return election.Candidates.Contains(by.Member) ? new Changes().Answer("stands")
             : (AskLeader(row.Kind, by) ?? AskPledge(pledge)) is { } refusal ? refusal
-            : free >= VirtualBranchLimits.CandidatesMost ? Rulebook.VirtualCandidates
+            : free >= VirtualBranchLimits.CandidatesMost ? VirtualRefusals.Candidates
             : Done(by, "stands", VirtualActions.Stand, election.Id)
                 .Save(row, row)
                 .Must($"""
@@ -44,7 +44,7 @@ internal sealed partial class VirtualRules
     public Changes Vote(Actor by, string request, string candidate, VirtualTurnout turnout)
     {
         var election = row.Election!;
-        if ((turnout.Tally?.HasVoted(by.Member) == true ? Rulebook.VirtualVoted : !election.Candidates.Contains(candidate) ? Rulebook.VirtualCandidate : null) is { } refusal)
+        if ((turnout.Tally?.HasVoted(by.Member) == true ? VirtualRefusals.Voted : !election.Candidates.Contains(candidate) ? VirtualRefusals.Candidate : null) is { } refusal)
         {
             return refusal;
         }
@@ -110,11 +110,11 @@ internal sealed partial class VirtualRules
     }
 
     public Refusal? AskElector(Actor by) =>
-        !place.Member ? Rulebook.VirtualNotMember
-        : row.Election is null || now >= row.Election.ClosesAt ? Rulebook.VirtualElection
-        : !Rights.IsPartyMember(by.Category) ? Rulebook.RightNotMember
-        : place.Elector ? null : Rulebook.VirtualElector;
+        !place.Member ? VirtualRefusals.NotMember
+        : row.Election is null || now >= row.Election.ClosesAt ? VirtualRefusals.Election
+        : !Rights.IsPartyMember(by.Category) ? RightRefusals.NotMember
+        : place.Elector ? null : VirtualRefusals.Elector;
 
     private Refusal? AskPledge(long version) =>
-        row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : Rulebook.VirtualTexts;
+        row.Kind == NodeKind.LifeGroup || Signs(SignedText.Pledge, version) ? null : VirtualRefusals.Texts;
 }

@@ -10,7 +10,7 @@ internal sealed partial class VirtualRules(
     public Changes Decide(Actor by, VirtualCommand command) => command switch
     {
         JoinVirtual join => Join(by, join),
-        TakeBackRequest => !place.Requested ? Rulebook.VirtualRequest
+        TakeBackRequest => !place.Requested ? VirtualRefusals.Request
             : Done(by, "taken-back", VirtualActions.TakeBack).Save(row, row).DropRequest(row.Node, by.Member),
         AnswerRequest answer => Answer(by, answer),
         LeaveVirtual => Leave(by),
@@ -32,9 +32,9 @@ internal sealed partial class VirtualRules(
         }
 
         var refusal = AskBelonging(row.Kind, by, options)
-            ?? (row.State == VirtualState.Suspended ? Rulebook.VirtualSuspended
-            : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? Rulebook.VirtualTexts
-            : place.Memberships >= options.Most ? Rulebook.VirtualTooMany
+            ?? (row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
+            : row.Kind == NodeKind.Virtual && !Signs(SignedText.Rules, join.Rules) ? VirtualRefusals.Texts
+            : place.Memberships >= options.Most ? VirtualRefusals.TooMany
             : null);
         return refusal is not null ? refusal
             : (row.OpenJoining
@@ -47,11 +47,11 @@ internal sealed partial class VirtualRules(
     private Changes Answer(Actor by, AnswerRequest answer)
     {
         var member = answer.Member ?? "";
-        return !Leads(by) ? Rulebook.VirtualLeaderOnly
-            : !place.Requested ? Rulebook.VirtualRequest
+        return !Leads(by) ? VirtualRefusals.LeaderOnly
+            : !place.Requested ? VirtualRefusals.Request
             : !answer.Agree ? Done(by, "refused", VirtualActions.Refuse, member, member).Save(row, Seen(row)).DropRequest(row.Node, member)
-            : row.State == VirtualState.Suspended ? Rulebook.VirtualSuspended
-            : place.Memberships >= options.Most ? Rulebook.VirtualTooMany
+            : row.State == VirtualState.Suspended ? RightRefusals.VirtualSuspended
+            : place.Memberships >= options.Most ? VirtualRefusals.TooMany
             : Enter(Done(by, "agreed", VirtualActions.Agree, member, member), member, seen: true);
     }
 
@@ -81,16 +81,16 @@ internal sealed partial class VirtualRules(
     }
 
     private Changes Sign(Actor by, SignTexts sign) =>
-        !place.Member ? Rulebook.VirtualNotMember
+        !place.Member ? VirtualRefusals.NotMember
         : (sign.Rules == 0 && sign.Pledge == 0) || (sign.Rules != 0 && !Signs(SignedText.Rules, sign.Rules))
-            || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge)) ? Rulebook.VirtualTexts
+            || (sign.Pledge != 0 && !Signs(SignedText.Pledge, sign.Pledge)) ? VirtualRefusals.Texts
         : Done(by, "signed", VirtualActions.Sign, $"rules {sign.Rules}, pledge {sign.Pledge}")
             .Sign(row, by.Member, SignedText.Rules, sign.Rules, now).Sign(row, by.Member, SignedText.Pledge, sign.Pledge, now);
 
     private Changes Change(Actor by, ChangeVirtual change)
     {
         var (name, topic, about) = Cleaned(change.Name, change.Topic, change.About);
-        return !Leads(by) ? Rulebook.VirtualLeaderOnly
+        return !Leads(by) ? VirtualRefusals.LeaderOnly
             : AskWords(name, topic, about) is { } refusal ? refusal
             : Done(by, "changed", VirtualActions.Change).Save(row, Seen(row) with
             {
@@ -101,8 +101,8 @@ internal sealed partial class VirtualRules(
     private Changes Move(Actor by, MoveCounty move)
     {
         var reason = PlainText.Clean(move.Reason);
-        return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? Rulebook.VirtualLeaderOnly
-            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by)) ? Rulebook.VirtualReason
+        return !row.IsUnder(by) && !(Leads(by) && row.Kind == NodeKind.Virtual) ? VirtualRefusals.LeaderOnly
+            : PlainText.CodePoints(reason) > VirtualBranchLimits.ReasonCodePoints || (reason.Length == 0 && !Leads(by)) ? VirtualRefusals.Reason
             : move.County == row.County ? new Changes().Answer("moved")
             : Done(by, "moved", VirtualActions.MoveCounty, $"{row.County ?? "queue"} > {move.County ?? "queue"}")
                 .Save(row, row with { County = move.County })
@@ -117,7 +117,7 @@ internal sealed partial class VirtualRules(
         var reason = PlainText.Clean(supervise.Reason);
         if (!row.IsUnder(by) || PlainText.CodePoints(reason) is 0 or > VirtualBranchLimits.ReasonCodePoints)
         {
-            return row.IsUnder(by) ? Rulebook.VirtualReason : Rulebook.VirtualLeaderOnly;
+            return row.IsUnder(by) ? VirtualRefusals.Reason : VirtualRefusals.LeaderOnly;
         }
 
         var after = row with { State = supervise.To, Reason = supervise.To == VirtualState.Active ? null : reason };
@@ -134,21 +134,21 @@ internal sealed partial class VirtualRules(
 
     public static Refusal? AskBelonging(NodeKind kind, Actor actor, VirtualBranchOptions options) =>
         kind == NodeKind.LifeGroup && (Rights.IsInDevelopment(actor.Category) || actor.Category == Category.SeatHolder) ? null
-        : !Rights.IsPartyMember(actor.Category) ? Rulebook.RightNotMember
-        : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered ? Rulebook.VirtualMobile
+        : !Rights.IsPartyMember(actor.Category) ? RightRefusals.NotMember
+        : kind == NodeKind.Virtual && options.OnlyMobile && actor.Relation == Relation.Registered ? VirtualRefusals.Mobile
         : null;
 
     /// <summary>A secretary has the right to be chosen: a full member, wherever the formal relation is. A life group is led by any member.</summary>
     public static Refusal? AskLeader(NodeKind kind, Actor actor) =>
-        kind == NodeKind.Virtual && actor.Category != Category.Full ? Rulebook.VirtualLeader : null;
+        kind == NodeKind.Virtual && actor.Category != Category.Full ? VirtualRefusals.Leader : null;
 
     public static (string Name, string Topic, string About) Cleaned(string? name, string? topic, string? about) =>
         (PlainText.Clean(name), PlainText.Clean(topic), PlainText.Clean(about, lines: true));
 
     public static Refusal? AskWords(string name, string topic, string about) =>
-        PlainText.CodePoints(name) is 0 or > VirtualBranchLimits.NameCodePoints ? Rulebook.VirtualName
-        : PlainText.CodePoints(topic) is 0 or > VirtualBranchLimits.TopicCodePoints ? Rulebook.VirtualTopic
-        : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? Rulebook.VirtualAbout
+        PlainText.CodePoints(name) is 0 or > VirtualBranchLimits.NameCodePoints ? VirtualRefusals.Name
+        : PlainText.CodePoints(topic) is 0 or > VirtualBranchLimits.TopicCodePoints ? VirtualRefusals.Topic
+        : PlainText.CodePoints(about) > VirtualBranchLimits.AboutCodePoints ? VirtualRefusals.About
         : null;
 
     private Changes Enter(Changes changes, string member, bool seen)

@@ -34,7 +34,7 @@ public sealed class VirtualService(
     {
         if (Rights.AskOperator(by) is not null)
         {
-            return Rulebook.OperatorOnly;
+            return RightRefusals.OperatorOnly;
         }
 
         var now = clock.Now();
@@ -45,7 +45,7 @@ public sealed class VirtualService(
             || titles.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TitleCodePoints)
             || bodies.Any(static t => PlainText.CodePoints(t) is 0 or > VirtualBranchLimits.TextCodePoints))
         {
-            return Rulebook.VirtualText;
+            return VirtualRefusals.Text;
         }
 
         var from = Math.Max(asked.EffectiveAt is { } at and < VirtualQueries.MomentMost ? at : 0, now.ToUnixTimeMilliseconds());
@@ -58,7 +58,7 @@ public sealed class VirtualService(
                     """)
                 .Audit(VirtualActions.Publish, current.Document, $"version {asked.Version}"),
             by.Member);
-        return refusal == Rulebook.Overtaken ? Rulebook.VirtualText : refusal;
+        return refusal == Rulebook.Overtaken ? VirtualRefusals.Text : refusal;
     }
 
     /// <summary>A new one with its first members, the first of whom leads it. They have signed the texts of these versions.</summary>
@@ -84,7 +84,7 @@ public sealed class VirtualService(
     }
 
     internal async Task<CommandOutcome> Submit(string id, Actor by, VirtualCommand command) =>
-        !OutsideTree.IsId(id) ? new CommandOutcome(Rulebook.VirtualId, "")
+        !OutsideTree.IsId(id) ? new CommandOutcome(VirtualRefusals.Id, "")
             : command is CastVote vote ? (await Vote(id, by, vote) is { } refusal ? new CommandOutcome(refusal, "") : new CommandOutcome(null, "voted"))
             : await commands.RunFor(by.Member, command.RequestId, SubjectOf(id, command), now => Decide(id, by, command, now));
 
@@ -159,7 +159,7 @@ public sealed class VirtualService(
             _ => by.Member,
         };
         return command is MoveCounty { County: { } county } && !await IsCounty(county)
-            ? Rulebook.VirtualCounty
+            ? VirtualRefusals.County
             : new VirtualRules(row, await queries.Place(id, about), await queries.Texts(now), options.Value, now).Decide(by, command);
     }
 
@@ -172,9 +172,9 @@ public sealed class VirtualService(
         var refusal = VirtualRules.AskBelonging(kind, by, options.Value)
             ?? VirtualRules.AskLeader(kind, by)
             ?? VirtualRules.AskWords(name, topic, about)
-            ?? (!Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? Rulebook.VirtualTexts
-            : found.County is { } county && !await IsCounty(county) ? Rulebook.VirtualCounty
-            : (await queries.Place(id, me)).Memberships >= most ? Rulebook.VirtualTooMany
+            ?? (!Signs(SignedText.Rules, found.Rules) || !Signs(SignedText.Pledge, found.Pledge) ? VirtualRefusals.Texts
+            : found.County is { } county && !await IsCounty(county) ? VirtualRefusals.County
+            : (await queries.Place(id, me)).Memberships >= most ? VirtualRefusals.TooMany
             : null);
         if (refusal is not null)
         {

@@ -32,7 +32,7 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
         if (await database.First<(long, string)?>($"select fen, entered_by from card_dues where card = {id} and month = {asked.Month}")
             is var (fen, officer))
         {
-            return fen == asked.Fen && officer == by.Member ? new Changes() : Rulebook.CardDues;
+            return fen == asked.Fen && officer == by.Member ? new Changes() : CardRefusals.Dues;
         }
 
         return (await cards.Change(card, CardActions.EnterDues, now)).Must($"""
@@ -59,21 +59,21 @@ public sealed class CardDues(CommandRunner commands, HubDatabase database, CardS
     {
         if (!TransferRights.Holds(by, card.Host))
         {
-            return Rulebook.TransferHands;
+            return TransferRefusals.Hands;
         }
 
         if (by.Member == card.Member)
         {
-            return Rulebook.DuesOwnCash;
+            return CardRefusals.DuesOwnCash;
         }
 
         if (card.Since is not { } since)
         {
-            return Rulebook.CardState;
+            return CardRefusals.State;
         }
 
         var isMonth = DateOnly.TryParseExact(asked.Month, "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var first)
             && first <= calendar.DateOf(now) && first.AddMonths(1) > calendar.DateOf(since);
-        return isMonth && asked.Fen is >= 1 and <= FenMost ? null : Rulebook.CardDues;
+        return isMonth && asked.Fen is >= 1 and <= FenMost ? null : CardRefusals.Dues;
     }
 }

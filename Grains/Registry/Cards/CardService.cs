@@ -96,7 +96,7 @@ public sealed class CardService(
 
         if (await organisation.Standing(by.Member, default) is not { } standing || !Rights.IsPartyMember(standing.Category))
         {
-            return Rulebook.TransferMember;
+            return TransferRefusals.Member;
         }
 
         var host = await organisation.Node(asked.Host!, default);
@@ -104,11 +104,11 @@ public sealed class CardService(
         var earlier = await OfMember(by.Member);
         var note = PlainText.Clean(asked.Note);
         var until = new DateTimeOffset(day.AddDays(1).ToDateTime(TimeOnly.MinValue), calendar.Offset).ToUniversalTime();
-        var refusal = standing.Relation != Relation.Registered ? Rulebook.CardRegistered
-            : host is null || !TreeRules.TakesMembers(host.Kind) || host.Id == standing.Node ? Rulebook.CardHost
-            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
-            : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running) ? Rulebook.CardRunning
-            : until <= now || until > Latest(earlier, host.Id, now).AddDays(1) ? Rulebook.CardUntil
+        var refusal = standing.Relation != Relation.Registered ? CardRefusals.Registered
+            : host is null || !TreeRules.TakesMembers(host.Kind) || host.Id == standing.Node ? CardRefusals.Host
+            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+            : earlier.Any(c => c.Host == host.Id && c.State is CardState.Requested or CardState.Running) ? CardRefusals.Running
+            : until <= now || until > Latest(earlier, host.Id, now).AddDays(1) ? CardRefusals.Until
             : null;
         if (refusal is not null)
         {
@@ -123,19 +123,19 @@ public sealed class CardService(
     });
 
     public Task<Refusal?> Give(Actor by, string id, GiveCard asked) => Decide(by, id, asked.RequestId, nameof(GiveCard), async (card, now) =>
-        !KeepsHome(by, card) ? Rulebook.TransferHands
+        !KeepsHome(by, card) ? TransferRefusals.Hands
         : card.State == CardState.Running ? new Changes()
-        : card.State != CardState.Requested || card.Until <= now ? Rulebook.CardState
+        : card.State != CardState.Requested || card.Until <= now ? CardRefusals.State
         // Given by the branch that holds the relation now; a transfer in between makes another one the home.
-        : await organisation.Standing(card.Member, default) is not { Relation: Relation.Registered } ? Rulebook.CardRegistered
+        : await organisation.Standing(card.Member, default) is not { Relation: Relation.Registered } ? CardRefusals.Registered
         : await Save(card with { State = CardState.Running, Since = now, GivenName = by.Name }, CardActions.GiveCard, now));
 
     public Task<Refusal?> End(Actor by, string id, EndCard asked) => Decide(by, id, asked.RequestId, nameof(EndCard), async (card, now) =>
     {
         var (own, why) = (by.Member == card.Member, PlainText.Clean(asked.Why));
-        return !own && !KeepsHome(by, card) ? Rulebook.TransferHands
+        return !own && !KeepsHome(by, card) ? TransferRefusals.Hands
             : card.State is CardState.Ended or CardState.Refused ? new Changes()
-            : PlainText.CodePoints(why) > TransferLimits.NoteCodePoints || (!own && why.Length == 0) ? Rulebook.TransferReason
+            : PlainText.CodePoints(why) > TransferLimits.NoteCodePoints || (!own && why.Length == 0) ? TransferRefusals.Reason
             : await Save(Over(card, card.State == CardState.Requested && !own ? CardState.Refused : CardState.Ended, why, now), CardActions.EndCard, now);
     });
 

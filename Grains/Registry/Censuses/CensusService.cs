@@ -115,13 +115,13 @@ public sealed class CensusService(
 
         if (PlainText.CodePoints(title) is 0 or > TitleCodePoints)
         {
-            return Rulebook.CensusTitle;
+            return CensusRefusals.Title;
         }
 
         var closesAt = DateTimeOffset.FromUnixTimeMilliseconds(asked.ClosesAt);
         if (closesAt < now + Shortest || closesAt > now + Longest)
         {
-            return Rulebook.CensusClosesAt;
+            return CensusRefusals.ClosesAt;
         }
 
         // On record before it is there: an entry without a census harms nobody.
@@ -161,7 +161,7 @@ public sealed class CensusService(
 
         if (!census.Takes(now))
         {
-            return Rulebook.CensusClosed;
+            return CensusRefusals.Closed;
         }
 
         var changes = new Changes()
@@ -194,8 +194,8 @@ public sealed class CensusService(
             var refusal = census is null ? Rulebook.NotFound
                 : Rights.AskOfficer(by, census.Path)
                 ?? (asked.Members is null ? Rulebook.Invalid
-                : asked.Members.Length is 0 or > ApplyMost || !asked.Members.All(RequestId.IsValid) ? Rulebook.CensusChoice
-                : census.ClosedAt is null ? Rulebook.CensusOpen
+                : asked.Members.Length is 0 or > ApplyMost || !asked.Members.All(RequestId.IsValid) ? CensusRefusals.Choice
+                : census.ClosedAt is null ? CensusRefusals.Open
                 : null);
             if (refusal is not null)
             {

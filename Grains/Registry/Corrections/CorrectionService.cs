@@ -32,12 +32,12 @@ public sealed class CorrectionService(
         {
             if (CorrectionValue.Parse(asked.Field, asked.Wanted ?? "", calendar.DateOf(now)) is not { } wanted)
             {
-                return Rulebook.CorrectionValue;
+                return CorrectionRefusals.Value;
             }
 
             if (!IsReason(asked.Reason, needed: true))
             {
-                return Rulebook.CorrectionReason;
+                return CorrectionRefusals.Reason;
             }
 
             var column = Column(asked.Field);
@@ -49,12 +49,12 @@ public sealed class CorrectionService(
 
             if (was == wanted)
             {
-                return Rulebook.CorrectionSame;
+                return CorrectionRefusals.Same;
             }
 
             if (await database.First<long>($"select count(*) from correction where member = {member} and field = {asked.Field} and state = 'Open'") > 0)
             {
-                return Rulebook.CorrectionRunning;
+                return CorrectionRefusals.Running;
             }
 
             var id = $"k-{Guid.NewGuid():N}";
@@ -80,12 +80,12 @@ public sealed class CorrectionService(
             var wanted = asked.Field == CorrectionField.Attendance ? await marks.Wanted(about, asked.Wanted) : "";
             if (wanted is null || wanted == count)
             {
-                return wanted is null ? Rulebook.CorrectionValue : Rulebook.CorrectionSame;
+                return wanted is null ? CorrectionRefusals.Value : CorrectionRefusals.Same;
             }
 
             if (!IsReason(asked.Reason, needed: false))
             {
-                return Rulebook.CorrectionReason;
+                return CorrectionRefusals.Reason;
             }
 
             var before = await Query($"where c.member = {member} and c.about = {about} and c.state <> 'Withdrawn' order by c.filed_at, c.level, c.id", default);
@@ -104,12 +104,12 @@ public sealed class CorrectionService(
 
             if (before.Any(static it => it.State == CorrectionState.Open))
             {
-                return Rulebook.CorrectionRunning;
+                return CorrectionRefusals.Running;
             }
 
             if (before.Any(static it => it.Level > 0))
             {
-                return Rulebook.CorrectionFinal;
+                return CorrectionRefusals.Final;
             }
 
             if (count is null || await organisation.Actor(member, default) is not { } actor)
@@ -144,7 +144,7 @@ public sealed class CorrectionService(
     public Task<CommandOutcome> Withdraw(string member, string id, WithdrawCorrection asked) =>
         commands.RunFor(member, asked.RequestId, $"withdraw {id}", async now =>
             await Find(id) is not { } found || found.MemberId != member ? Rulebook.NotFound
-            : found.State != CorrectionState.Open ? Rulebook.CorrectionDecided
+            : found.State != CorrectionState.Open ? CorrectionRefusals.Decided
             : Change(CorrectionActions.Withdraw, id, member, found.Node, id, await DeskOf(found)).Then(Touch(found.Field, found.About)).Must(Close(id, CorrectionState.Withdrawn, "", member, now)));
 
     public Task<CommandOutcome> Decide(Actor by, string id, DecideCorrection asked) =>
@@ -158,33 +158,33 @@ public sealed class CorrectionService(
             if (Ask(by, found) is { } refusal)
             {
                 // To whom it is not shown it is not there.
-                return refusal == Rulebook.DataRolls ? Rulebook.NotFound : refusal;
+                return refusal == RightRefusals.DataRolls ? Rulebook.NotFound : refusal;
             }
 
             var figure = FigureOf(found.Field);
             if (!IsReason(asked.Answer, needed: !asked.Apply || figure is not null))
             {
-                return Rulebook.CorrectionReason;
+                return CorrectionRefusals.Reason;
             }
 
             if (figure is not null && asked.Apply && !(asked.Figure is >= 0 and var value && figure.IsPossible(found.About, value)))
             {
-                return Rulebook.CorrectionFigure;
+                return CorrectionRefusals.Figure;
             }
 
             if (found.State != CorrectionState.Open)
             {
-                return Rulebook.CorrectionDecided;
+                return CorrectionRefusals.Decided;
             }
 
             if (asked.Apply && await WouldAdmit(found))
             {
-                return Rulebook.AdmissionByVote;
+                return DevelopmentRefusals.AdmissionByVote;
             }
 
             if (asked.Apply && await IsAnOfficersPhone(by, found))
             {
-                return Rulebook.CorrectionPhone;
+                return CorrectionRefusals.Phone;
             }
 
             var state = asked.Apply ? CorrectionState.Applied : CorrectionState.Refused;
@@ -237,13 +237,13 @@ public sealed class CorrectionService(
     /// <summary>Null: the officer may decide it.</summary>
     public static Refusal? Ask(Actor by, Correction correction) =>
         DataRights.AskCorrection(by, correction.MemberId, correction.Kind, correction.Path, IsAbove(correction))
-            ?? (correction.Barred.Split(' ').Contains(by.Member) ? Rulebook.CorrectionEntered : null)
+            ?? (correction.Barred.Split(' ').Contains(by.Member) ? CorrectionRefusals.Entered : null)
             ?? (correction.About.Length > 0 && Appellation.AnyIn(Folded.Of(correction.Reason), Appellation.Fitting(by.Name, by.Offices.Select(static it => it.Role)))
-                ? Rulebook.CorrectionNamed : null)
+                ? CorrectionRefusals.Named : null)
             ?? (correction.DecidedIn is { } path ? DataRights.AskStanding(by, NodeKind.Committee, path) : null);
 
     /// <summary>A dispute that was taken up is shown only to those who may decide it, and none to somebody whom it names.</summary>
-    public static bool Shows(Actor by, Correction correction) => Ask(by, correction) is not { } refusal || (correction.Level == 0 && refusal != Rulebook.CorrectionNamed);
+    public static bool Shows(Actor by, Correction correction) => Ask(by, correction) is not { } refusal || (correction.Level == 0 && refusal != CorrectionRefusals.Named);
 
     /// <summary>An open one that the officer may decide, so that they can see what it is about; null: there is none for them.</summary>
     public async Task<Correction?> Deciding(Actor by, string id) =>

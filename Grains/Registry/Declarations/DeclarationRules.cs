@@ -22,13 +22,13 @@ public static class DeclarationRules
             asked.Region is { Length: > 0 } region ? region : null, PlainText.Clean(asked.Place), PlainText.Clean(asked.Employer),
             PhoneOf(asked.Phone), PlainText.Clean(asked.Note, lines: true));
         var refusal = joined is null && asked.Joined is { Length: > 0 } ? Rulebook.Invalid
-            : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit) ? Rulebook.DeclareName
-            : PlainText.CodePoints(said.Place) is 0 or > PlaceCodePoints ? Rulebook.DeclarePlace
-            : PlainText.CodePoints(said.Employer) > TextCodePoints || PlainText.CodePoints(said.Note) > TextCodePoints ? Rulebook.DeclareText
-            : said.Phone is { } phone && !IsPlainPhone(phone) ? Rulebook.DeclarePhone
+            : PlainText.CodePoints(said.Name) is < 2 or > NameCodePoints || said.Name.Any(char.IsAsciiDigit) ? DeclarationRefusals.Name
+            : PlainText.CodePoints(said.Place) is 0 or > PlaceCodePoints ? DeclarationRefusals.Place
+            : PlainText.CodePoints(said.Employer) > TextCodePoints || PlainText.CodePoints(said.Note) > TextCodePoints ? DeclarationRefusals.Text
+            : said.Phone is { } phone && !IsPlainPhone(phone) ? DeclarationRefusals.Phone
             : !Enum.IsDefined(said.Category) || (said.Region is not null && !IsRegion(said.Region)) ? Rulebook.Invalid
-            : by is null && Rights.IsPartyMember(said.Category) && joined is null ? Rulebook.DeclareJoined
-            : joined < First || joined > today ? Rulebook.DeclareJoined
+            : by is null && Rights.IsPartyMember(said.Category) && joined is null ? DeclarationRefusals.Joined
+            : joined < First || joined > today ? DeclarationRefusals.Joined
             : by is not null ? AskMember(by.Category, by.Relation)
             : null;
         return (refusal, said);
@@ -45,21 +45,21 @@ public static class DeclarationRules
 
     /// <summary>Null: a member in this standing may declare; whose formal relation is on record asks for a transfer.</summary>
     public static Refusal? AskMember(Category category, Relation relation) =>
-        Rights.IsPartyMember(category) && relation == Relation.Registered ? Rulebook.DeclareRegistered : null;
+        Rights.IsPartyMember(category) && relation == Relation.Registered ? DeclarationRefusals.Registered : null;
 
     /// <summary>Null: the officer may settle the declaration.</summary>
     public static Refusal? AskSettle(Actor by, Declaration? declaration) =>
         declaration?.NodePath is not { } desk || Rights.AskPersonnel(by, desk) is not null ? Rulebook.NotFound
-        : declaration.State != DeclarationState.Waiting ? Rulebook.DeclareSettled
+        : declaration.State != DeclarationState.Waiting ? DeclarationRefusals.Settled
         : null;
 
     /// <summary>Null: the officer may take the person into this branch, in this standing.</summary>
     public static Refusal? AskAccept(Actor by, AcceptDeclaration asked, Declaration declaration, NodeRow? branch) =>
         branch is null || Rights.AskPersonnel(by, branch.Path) is not null
-            || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group) ? Rulebook.DeclareBranch
+            || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch or NodeKind.Group) ? DeclarationRefusals.Branch
         : !Enum.IsDefined(asked.Category) || !Enum.IsDefined(asked.Relation) ? Rulebook.Invalid
         // A formal relation is moved by a transfer, with both branches asked; a word of the person's own moves none.
-        : declaration.Member is null && Rights.IsPartyMember(asked.Category) && asked.Relation == Relation.Registered ? Rulebook.DeclareRelation
+        : declaration.Member is null && Rights.IsPartyMember(asked.Category) && asked.Relation == Relation.Registered ? DeclarationRefusals.Relation
         : null;
 
     public static bool IsRegion(string region) => region.Length == 6 && region[0] != '0' && region.All(char.IsAsciiDigit);

@@ -94,20 +94,20 @@ public sealed class DeclarationService(
 
         if (by is not null && await database.First<long>($"select count(*) from declaration where member = {by.Member} and state = 'Waiting'") > 0)
         {
-            return Rulebook.DeclareOnce;
+            return DeclarationRefusals.Once;
         }
 
         // A card outlives its grid, and then opens the form like any other link.
         var grid = await database.First<string>($"select id from node where id = {asked.Grid ?? ""} and kind = 'Grid' and dissolved_at is null");
         if ((grid ?? await DeskOf(said.Region)) is not { } node)
         {
-            return Rulebook.DeclareNowhere;
+            return DeclarationRefusals.Nowhere;
         }
 
         if (by is null
             && await database.First<long>($"select count(*) from declaration where node = {node} and state = 'Waiting' and member is null") >= WaitingMost)
         {
-            return Rulebook.DeclareFull;
+            return DeclarationRefusals.Full;
         }
 
         return await commands.Run(
@@ -145,7 +145,7 @@ public sealed class DeclarationService(
             return await organisation.Standing(member, default) is { } standing && DeclarationRules.AskMember(standing.Category, standing.Relation) is null
                 ? Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch!.Id).Write(new StandingChange(
                     member, standing.Version, branch.Id, standing.Category, standing.Relation, now, "declared", id, by.Member))
-                : Rulebook.DeclareRegistered;
+                : DeclarationRefusals.Registered;
         });
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerDeclaration asked) =>
@@ -154,7 +154,7 @@ public sealed class DeclarationService(
             var declaration = await Find(id);
             var text = PlainText.Clean(asked.Text, lines: true);
             return DeclarationRules.AskSettle(by, declaration) is { } refusal ? refusal
-                : PlainText.CodePoints(text) is 0 or > AnswerCodePoints ? Rulebook.DeclareAnswer
+                : PlainText.CodePoints(text) is 0 or > AnswerCodePoints ? DeclarationRefusals.Answer
                 : Settle(by, declaration!, DeclarationState.Answered, text, now, null, null);
         });
 

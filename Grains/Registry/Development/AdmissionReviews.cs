@@ -36,7 +36,7 @@ public sealed class AdmissionReviews(CommandRunner commands, HubDatabase databas
         if (asked.Introducers is not [{ } first, { } second]
             || (await organisation.Actors([first, second], default)).Values.Count(one => one.Category == Category.Full && Rights.AskPersonnel(by, one.Path) is null) != 2)
         {
-            return Rulebook.AdmissionIntroducers;
+            return DevelopmentRefusals.AdmissionIntroducers;
         }
 
         return new Changes().Must($"""
@@ -54,10 +54,10 @@ public sealed class AdmissionReviews(CommandRunner commands, HubDatabase databas
 
         if (asked.Day == default || asked.Day > today || asked.Day < (await development.File(member, person.Category)).Since)
         {
-            return Rulebook.DevelopmentDay;
+            return DevelopmentRefusals.Day;
         }
 
-        return VoteText.Line(asked.Evidence) is not { } evidence ? Rulebook.DevelopmentEvidence : new Changes().Must($"""
+        return VoteText.Line(asked.Evidence) is not { } evidence ? DevelopmentRefusals.Evidence : new Changes().Must($"""
             insert into admission_review (member, reviewed_on, evidence) values ({member}, {asked.Day}, {evidence})
             on conflict (member) do update set reviewed_on = excluded.reviewed_on, evidence = excluded.evidence
             """);
@@ -72,7 +72,7 @@ public sealed class AdmissionReviews(CommandRunner commands, HubDatabase databas
             }
 
             return person.Category != Category.Candidate
-                ? Rulebook.DevelopmentOrder
+                ? DevelopmentRefusals.Order
                 : DevelopmentService.Notify(person).Audit(action, member).Then(await decide(person, calendar.DateOf(now)));
         });
 

@@ -19,14 +19,14 @@ public sealed class ApprovalVotes(IOrganisationStore organisation, DevelopmentSe
 
         var lapsed = await admissions.Of(asked.Subject, meeting.Day) is [.., { State: AdmissionState.Lapsed } last]
             && last.Path.StartsWith(meeting.Charter.NodePath, StringComparison.Ordinal);
-        return lapsed ? Rulebook.AdmissionLapsed : Rulebook.VoteTopic;
+        return lapsed ? DevelopmentRefusals.AdmissionLapsed : VoteRefusals.Topic;
     }
 
     public async Task<Conclusion> Conclude(Meeting meeting, VoteRecord vote)
     {
         if (await Find(meeting, vote.Subject) is not { } found || await organisation.Actor(vote.Subject, default) is not { } person)
         {
-            return new Conclusion(Rulebook.AdmissionLapsed);
+            return new Conclusion(DevelopmentRefusals.AdmissionLapsed);
         }
 
         var state = vote.Passed ? AdmissionState.Approved : AdmissionState.Rejected;

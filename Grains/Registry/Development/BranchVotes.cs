@@ -28,11 +28,11 @@ public sealed class BranchVotes(
     {
         if (await database.First<string>($"select m.id {People(meeting)} and m.id = {asked.Subject}") is null)
         {
-            return Rulebook.VoteTopic;
+            return VoteRefusals.Topic;
         }
 
         var (person, step) = ((await organisation.Actor(asked.Subject, default))!, StepOf(meeting, asked.Topic, asked.Months));
-        var refusal = await Ask(meeting, person, asked.Topic, step) ?? (asked.Note.Length == 0 ? Rulebook.AdmissionConduct : null);
+        var refusal = await Ask(meeting, person, asked.Topic, step) ?? (asked.Note.Length == 0 ? DevelopmentRefusals.AdmissionConduct : null);
         return refusal is not null ? refusal : new Motion(Resolutions.Title(step.Step, person.Name, step.Months), VoteRule.Admission)
         {
             HallTitle = Resolutions.Title(step.Step, name: null, step.Months),
@@ -102,15 +102,15 @@ public sealed class BranchVotes(
             || (meeting.Late && await votes.VotedSince(person.Member, meeting.Charter.OpensAt, except: meeting.Charter.Id))
             || (await admissions.Of(person.Member, meeting.Day)).Any(static one => one.State == AdmissionState.Waiting))
         {
-            return Rulebook.AdmissionDecided;
+            return DevelopmentRefusals.AdmissionDecided;
         }
 
         var failed = earlier is [.., { Passed: false } last] && file.Stage == Category.Probationary ? last.Topic : null;
         return topic switch
         {
-            Admission when !(await reviews.Of(person.Member)).Complete => Rulebook.AdmissionReview,
-            Extension when failed != Conversion => Rulebook.AdmissionOrder,
-            Cancellation when failed != (file.Extended ? Conversion : Extension) => Rulebook.AdmissionOrder,
+            Admission when !(await reviews.Of(person.Member)).Complete => DevelopmentRefusals.AdmissionReview,
+            Extension when failed != Conversion => DevelopmentRefusals.AdmissionOrder,
+            Cancellation when failed != (file.Extended ? Conversion : Extension) => DevelopmentRefusals.AdmissionOrder,
             _ => null,
         };
     }

@@ -23,9 +23,9 @@ public static class DevelopmentRules
         var day = step.Day;
         var refusal =
             PlainText.CodePoints(step.Evidence) is 0 or > TextCodePoints && step.Step != DevelopmentStep.SteppedBack
-                ? Rulebook.DevelopmentEvidence
-            : PlainText.CodePoints(step.Reason) > TextCodePoints ? Rulebook.DevelopmentReason
-            : day > today || day < file.Since ? Rulebook.DevelopmentDay
+                ? DevelopmentRefusals.Evidence
+            : PlainText.CodePoints(step.Reason) > TextCodePoints ? DevelopmentRefusals.Reason
+            : day > today || day < file.Since ? DevelopmentRefusals.Day
             : AskOrder(file, step) ?? AskTime(file, step);
         return refusal is null ? (null, Next(file, step, ageFromMeeting) with { Version = file.Version + 1 }) : (refusal, file);
     }
@@ -35,8 +35,8 @@ public static class DevelopmentRules
     /// have been before the hub knew the person: nobody else could tell whether it was.
     /// </summary>
     public static Refusal? AskBranch(DevelopmentFile file, TakeStep step, DateOnly known) =>
-        step.Step == DevelopmentStep.Admitted || Rights.IsPartyMember(file.Stage) ? Rulebook.DevelopmentAbove
-        : step.Day < known ? Rulebook.DevelopmentEarly
+        step.Step == DevelopmentStep.Admitted || Rights.IsPartyMember(file.Stage) ? DevelopmentRefusals.Above
+        : step.Day < known ? DevelopmentRefusals.Early
         : null;
 
     /// <summary>Whether the step needs the branch's vote and the committee's approval.</summary>
@@ -48,7 +48,7 @@ public static class DevelopmentRules
     /// <summary>A typed date must not shorten the probation that the member's file shows.</summary>
     public static Refusal? AskJoined(DevelopmentFile file, TakeStep step, DateOnly? joined) =>
         (step.Step == DevelopmentStep.Admitted || (step.Step == DevelopmentStep.Recorded && file.Stage == Category.Probationary)) && step.Day < joined
-            ? Rulebook.DevelopmentJoined
+            ? DevelopmentRefusals.Joined
             : null;
 
     /// <summary>History from paper ended before the hub knew the person, and meets the same gates and time limit as votes held here.</summary>
@@ -56,17 +56,17 @@ public static class DevelopmentRules
     {
         if (step.Paper is not { Branch: { } branch, Committee: { } committee, ApprovedOn: var approved })
         {
-            return Rulebook.AdmissionByVote;
+            return DevelopmentRefusals.AdmissionByVote;
         }
 
         if (step.Day >= known || approved >= known)
         {
-            return Rulebook.AdmissionNotHistory;
+            return DevelopmentRefusals.AdmissionNotHistory;
         }
 
         var inTime = approved >= step.Day && approved <= step.Day.AddMonths(Admissions.MonthsToApprove);
         // With written opinions, a branch can have more ayes than voters present.
-        return inTime && Passes(branch, VoteRule.Admission, branch.Base) && Passes(committee, VoteRule.Personnel, committee.Present) ? null : Rulebook.AdmissionHistory;
+        return inTime && Passes(branch, VoteRule.Admission, branch.Base) && Passes(committee, VoteRule.Personnel, committee.Present) ? null : DevelopmentRefusals.AdmissionHistory;
 
         static bool Passes(PastVote vote, VoteRule rule, int mostAyes) =>
             vote.Base is >= SmallestBody and <= Gates.MostVoters && vote.Present >= Gates.Present(rule, vote.Base) && vote.Present <= vote.Base
@@ -83,31 +83,31 @@ public static class DevelopmentRules
 
     private static Refusal? AskOrder(DevelopmentFile file, TakeStep step) => step.Step switch
     {
-        DevelopmentStep.Recorded => !Rights.IsInDevelopment(file.Stage) && file.Stage != Category.Probationary ? Rulebook.DevelopmentOrder
-            : file.Since is not null ? Rulebook.DevelopmentDated : null,
-        DevelopmentStep.Applied => file.Stage is Category.Guest or Category.SeatHolder ? null : Rulebook.DevelopmentOrder,
-        DevelopmentStep.Activist => file.Stage == Category.Applicant ? null : Rulebook.DevelopmentOrder,
-        DevelopmentStep.Candidate => file.Stage == Category.Activist ? Dated(file) : Rulebook.DevelopmentOrder,
-        DevelopmentStep.Admitted => file.Stage == Category.Candidate ? null : Rulebook.DevelopmentOrder,
-        DevelopmentStep.Extended => file.Stage != Category.Probationary ? Rulebook.DevelopmentOrder
-            : file.Extended || step.Months is < ExtensionMonthsLeast or > ExtensionMonthsMost ? Rulebook.DevelopmentExtension
+        DevelopmentStep.Recorded => !Rights.IsInDevelopment(file.Stage) && file.Stage != Category.Probationary ? DevelopmentRefusals.Order
+            : file.Since is not null ? DevelopmentRefusals.Dated : null,
+        DevelopmentStep.Applied => file.Stage is Category.Guest or Category.SeatHolder ? null : DevelopmentRefusals.Order,
+        DevelopmentStep.Activist => file.Stage == Category.Applicant ? null : DevelopmentRefusals.Order,
+        DevelopmentStep.Candidate => file.Stage == Category.Activist ? Dated(file) : DevelopmentRefusals.Order,
+        DevelopmentStep.Admitted => file.Stage == Category.Candidate ? null : DevelopmentRefusals.Order,
+        DevelopmentStep.Extended => file.Stage != Category.Probationary ? DevelopmentRefusals.Order
+            : file.Extended || step.Months is < ExtensionMonthsLeast or > ExtensionMonthsMost ? DevelopmentRefusals.Extension
             : Dated(file) ?? NeedsReason(step),
-        DevelopmentStep.Converted => file.Stage == Category.Probationary ? Dated(file) : Rulebook.DevelopmentOrder,
-        DevelopmentStep.SteppedBack => file.Stage is Category.Candidate or Category.Activist ? NeedsReason(step) : Rulebook.DevelopmentOrder,
-        DevelopmentStep.Ended => Rights.IsInDevelopment(file.Stage) || file.Stage == Category.Probationary ? NeedsReason(step) : Rulebook.DevelopmentOrder,
+        DevelopmentStep.Converted => file.Stage == Category.Probationary ? Dated(file) : DevelopmentRefusals.Order,
+        DevelopmentStep.SteppedBack => file.Stage is Category.Candidate or Category.Activist ? NeedsReason(step) : DevelopmentRefusals.Order,
+        DevelopmentStep.Ended => Rights.IsInDevelopment(file.Stage) || file.Stage == Category.Probationary ? NeedsReason(step) : DevelopmentRefusals.Order,
         _ => Rulebook.Invalid,
     };
 
     private static Refusal? AskTime(DevelopmentFile file, TakeStep step) => step.Step switch
     {
-        DevelopmentStep.Candidate when step.Day < file.Due => Rulebook.DevelopmentTraining,
-        DevelopmentStep.Converted when step.Day < file.Due => Rulebook.DevelopmentProbation,
+        DevelopmentStep.Candidate when step.Day < file.Due => DevelopmentRefusals.Training,
+        DevelopmentStep.Converted when step.Day < file.Due => DevelopmentRefusals.Probation,
         _ => null,
     };
 
-    private static Refusal? Dated(DevelopmentFile file) => file.Since is null ? Rulebook.DevelopmentUndated : null;
+    private static Refusal? Dated(DevelopmentFile file) => file.Since is null ? DevelopmentRefusals.Undated : null;
 
-    private static Refusal? NeedsReason(TakeStep step) => step.Reason.Length == 0 ? Rulebook.DevelopmentReason : null;
+    private static Refusal? NeedsReason(TakeStep step) => step.Reason.Length == 0 ? DevelopmentRefusals.Reason : null;
 
     private static DevelopmentFile Next(DevelopmentFile file, TakeStep step, bool ageFromMeeting) => step.Step switch
     {

@@ -108,7 +108,7 @@ public sealed class DevelopmentService(
 
             if (by.Member == member)
             {
-                return Rulebook.DevelopmentSelf;
+                return DevelopmentRefusals.Self;
             }
 
             var step = asked with { Evidence = PlainText.Clean(asked.Evidence), Reason = PlainText.Clean(asked.Reason) };
@@ -160,7 +160,7 @@ public sealed class DevelopmentService(
         var today = calendar.DateOf(now);
         if (!await admissions.SpeaksForApprover(by, person.Path, today))
         {
-            return Rulebook.AdmissionApprover;
+            return DevelopmentRefusals.AdmissionApprover;
         }
 
         // Paper must not overrule or replace a vote held here.
@@ -168,7 +168,7 @@ public sealed class DevelopmentService(
         if ((await admissions.Of(person.Member, today)).Any(static one => one.State == AdmissionState.Waiting)
             || await database.First<long>($"select count(*) from vote where subject = {person.Member} and state <> 'Void' and opened_at >= {since}") > 0)
         {
-            return Rulebook.AdmissionDecided;
+            return DevelopmentRefusals.AdmissionDecided;
         }
 
         return DevelopmentRules.AskHistory(step, known)

@@ -40,10 +40,10 @@ public sealed class Invitations(CommandRunner commands, HubDatabase database, IO
         }
 
         var target = await organisation.Node(asked.Target ?? it.Node, default);
-        return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation) ? Rulebook.TransferPocket
-            : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path) ? Rulebook.TransferTarget
-            : await cases.RunningOf(member) is not null ? Rulebook.TransferRunning
-            : await cases.WasSoughtLately(member, now) ? Rulebook.PocketSoon
+        return !Rights.IsPartyMember(it.Category) || !PocketService.Relations.Contains(it.Relation) ? TransferRefusals.Pocket
+            : target is null || !TreeRules.TakesMembers(target.Kind) || !TransferRights.Covers(by, target.Path) ? TransferRefusals.Target
+            : await cases.RunningOf(member) is not null ? TransferRefusals.Running
+            : await cases.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
             : new Changes()
                 .Must(PocketService.Sought(by, asked.RequestId!, OutreachWay.Invitation, "", Ids.New("t-"), member, it.Node, now, target.Id))
                 .May(new Word(member, Urgency.Soon, now, InvitationNoticeTarget.Kind).Line)
@@ -65,7 +65,7 @@ public sealed class Invitations(CommandRunner commands, HubDatabase database, IO
             var place = asked.Answer == InvitationAnswer.Elsewhere ? PlainText.Clean(asked.Place) : "";
             return await Open(by.Member, at) is not { } it || it.Transfer != transfer ? Rulebook.NotFound
                 : asked.Answer is not { } answer || !Enum.IsDefined(answer) ? Rulebook.Invalid
-                : PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints ? Rulebook.TransferText
+                : PlainText.CodePoints(place) > TransferLimits.PlaceCodePoints ? TransferRefusals.Text
                 : new Changes()
                     .Must($"update outreach set answer = {answer}, answered_at = {at}, note = {place} where id = {it.Id} and (answer is null or answer = 'Later')")
                     .Audit(PocketActions.Answer, by.Member, $"{answer}").Tell(by.Member, Notice, transfer).Tell(it.MadeBy, Notice, transfer);

@@ -73,8 +73,8 @@ public sealed class Letters(
     /// <summary>A letter has one addressee, so that two installations can't both take the member in.</summary>
     public Task<Refusal?> Address(Actor by, string id, AddressLetter asked) => commands.Run(by.Member, asked.RequestId, $"{id}/letter", async _ =>
         await queries.Open(by, id, default) is not { } it ? Rulebook.NotFound
-        : !it.Mine ? Rulebook.TransferHands
-        : !(await Of(it)).Partners.Any(partner => partner.Id == asked.Partner) ? Rulebook.TransferState
+        : !it.Mine ? TransferRefusals.Hands
+        : !(await Of(it)).Partners.Any(partner => partner.Id == asked.Partner) ? TransferRefusals.State
         : new Changes().Audit(TransferActions.Addressed, id, asked.Partner!).Tell(it.Member!, "transfer", id)
             .May($"delete from signed_letter where transfer = {id} and partner not in (select id from partner)")
             .Must($"insert into signed_letter (transfer, partner, theirs) values ({id}, {asked.Partner}, '')"));
@@ -127,12 +127,12 @@ public sealed class Letters(
 
     private async Task<Changes> Overrule(Actor by, string id, DateOnly accepted, DateTimeOffset now) =>
         await queries.Find(id) is not { State: > TransferState.Filed } it ? new Changes()
-        : await queries.RunningOf(it.Member!) is not null ? Rulebook.TransferRunning
+        : await queries.RunningOf(it.Member!) is not null ? TransferRefusals.Running
         // Whoever has left already, or has come back on a later day, is not sent away by an old receipt.
         : await database.First<string>($"""
             select m.id from member m where m.id = {it.Member} and m.relation = {Relation.Registered} and not exists (
                 select 1 from transfer t where t.member = m.id and t.kind = {TransferKind.In} and t.accepted_at >= {calendar.At(accepted.AddDays(1), TimeOnly.MinValue)})
-            """) is null ? Rulebook.TransferClosed
+            """) is null ? TransferRefusals.Closed
         : (await transfers.Rules(it, now)).AcceptLate(by);
 
     private async Task<TransferLetter> LetterOf(Transfer it)
@@ -150,16 +150,16 @@ public sealed class Letters(
     {
         if (TransferRights.NodesOf(by).Length == 0)
         {
-            return (Rulebook.OfficerOnly, null!, null!);
+            return (RightRefusals.OfficerOnly, null!, null!);
         }
 
         var (refusal, from, message) = await partners.Verify(text);
         return (refusal ?? message switch
         {
-            { Letter: { } letter, Receipt: null } => IsSound(letter) ? null : Rulebook.LetterForged,
+            { Letter: { } letter, Receipt: null } => IsSound(letter) ? null : TransferRefusals.LetterForged,
             // Only the installation that was asked can answer.
-            { Letter: null, Receipt: not null } => await Addressed(message.Case) == (from.Id, "") ? null : Rulebook.LetterElsewhere,
-            _ => Rulebook.LetterForged,
+            { Letter: null, Receipt: not null } => await Addressed(message.Case) == (from.Id, "") ? null : TransferRefusals.LetterElsewhere,
+            _ => TransferRefusals.LetterForged,
         }, from, message);
     }
 
@@ -172,7 +172,7 @@ public sealed class Letters(
     {
         if (await queries.Find(id) is not null)
         {
-            return await queries.Open(by, id, default) is null ? Rulebook.LetterUsed : new Changes();
+            return await queries.Open(by, id, default) is null ? TransferRefusals.LetterUsed : new Changes();
         }
 
         var (target, name) = (await queries.Line(branch), PlainText.Clean(letter.Name));
@@ -181,12 +181,12 @@ public sealed class Letters(
             union select m.id, m.name, m.relation from signed_letter l join transfer t on t.id = l.transfer join member m on m.id = t.member where l.number = {letter.Member}
             """);
         var same = known.FirstOrDefault(one => one?.Name == name);
-        var refusal = letter.Until < calendar.DateOf(clock.Now()) ? Rulebook.LetterExpired
-            : !TransferService.TakesIn(target, branch) ? Rulebook.TransferTarget
-            : !TransferRights.SendsUnits(by, target) ? Rulebook.LetterCommittee
-            : same?.Id == by.Member ? Rulebook.TransferSelf
-            : same?.Relation == Relation.Registered ? Rulebook.LetterRegistered
-            : same is var (held, _, _) && await queries.RunningOf(held) is not null ? Rulebook.TransferRunning
+        var refusal = letter.Until < calendar.DateOf(clock.Now()) ? TransferRefusals.LetterExpired
+            : !TransferService.TakesIn(target, branch) ? TransferRefusals.Target
+            : !TransferRights.SendsUnits(by, target) ? TransferRefusals.LetterCommittee
+            : same?.Id == by.Member ? TransferRefusals.Self
+            : same?.Relation == Relation.Registered ? TransferRefusals.LetterRegistered
+            : same is var (held, _, _) && await queries.RunningOf(held) is not null ? TransferRefusals.Running
             : null;
         if (refusal is not null)
         {

@@ -53,7 +53,7 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
             || !Uri.TryCreate(card.Url, UriKind.Absolute, out var url) || url is not { Scheme: "https" or "http", UserInfo: "" }
             || PlainText.Clean(card.Name) is var name && PlainText.CodePoints(name) is 0 or > TransferLimits.PlaceCodePoints)
         {
-            return Rulebook.PartnerCard;
+            return TransferRefusals.PartnerCard;
         }
 
         return await commands.Run(
@@ -88,16 +88,16 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
     {
         if (text?.Trim().Split('#')[^1].Split('.') is not [var body, var signature] || Decode<LetterMessage>(body) is not { } message || !Base64Url.IsValid(signature))
         {
-            return (Rulebook.LetterForged, null!, null!);
+            return (TransferRefusals.LetterForged, null!, null!);
         }
 
         if ((await All()).FirstOrDefault(it => it.Id == message.From) is not { } from)
         {
-            return (Rulebook.LetterStranger, null!, null!);
+            return (TransferRefusals.LetterStranger, null!, null!);
         }
 
-        var refusal = !Verifies(from.PublicKey, body, Base64Url.DecodeFromChars(signature)) ? Rulebook.LetterForged
-            : message.To != IdOf((await Key()).Public) ? Rulebook.LetterElsewhere
+        var refusal = !Verifies(from.PublicKey, body, Base64Url.DecodeFromChars(signature)) ? TransferRefusals.LetterForged
+            : message.To != IdOf((await Key()).Public) ? TransferRefusals.LetterElsewhere
             : null;
         return (refusal, from, message);
     }

@@ -89,9 +89,9 @@ public sealed class PocketService(
 
         var note = PlainText.Clean(asked.Note);
         return asked.Way is not { } way || !Enum.IsDefined(way) || way == OutreachWay.Invitation ? Rulebook.Invalid
-            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
-            : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation) ? Rulebook.TransferPocket
-            : await transfers.WasSoughtLately(member, now) ? Rulebook.PocketSoon
+            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+            : !Rights.IsPartyMember(standing.Category) || !Relations.Contains(standing.Relation) ? TransferRefusals.Pocket
+            : await transfers.WasSoughtLately(member, now) ? TransferRefusals.PocketSoon
             : new Changes()
                 .Must(Sought(by, asked.RequestId!, way, note, null, member, node.Id, now))
                 .Audit(TransferActions.Sought, member, $"{standing.Relation}");

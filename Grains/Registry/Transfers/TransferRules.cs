@@ -21,7 +21,7 @@ internal sealed class TransferRules(
 
     public Changes Decide(Actor by, TransferCommand command) => command switch
     {
-        SendTransfer when HasExpired && by.Member == it.Member => Rulebook.TransferClosed,
+        SendTransfer when HasExpired && by.Member == it.Member => TransferRefusals.Closed,
         SendTransfer => Send(by),
         AdvanceTransfer { From: { } from } advance => Advance(by, from, (advance.Letter ?? "").Trim(), advance.Days ?? TransferLimits.LetterDays),
         ReturnTransfer back => Return(by, PlainText.Clean(back.Why)),
@@ -76,8 +76,8 @@ internal sealed class TransferRules(
 
     /// <summary>The case was given up here, but its letter has been accepted elsewhere. Nobody is registered twice, so the member leaves.</summary>
     public Changes AcceptLate(Actor by) =>
-        by.Member == it.Member ? Rulebook.TransferSelf
-        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id) ? Rulebook.TransferHands
+        by.Member == it.Member ? TransferRefusals.Self
+        : map.DeskOf(TransferTurn.SourceCommittee, it.Member) is not { } desk || !TransferRights.Holds(by, desk.Id) ? TransferRefusals.Hands
         : new Changes().Must($"update transfer_member set running = 1 where transfer = {it.Id}").Then(Accept(it with { ClosedAt = null, Why = null }, by, desk.Name));
 
     /// <summary>Its return was annulled on appeal: it waits again in the state in which it was returned.</summary>
@@ -88,9 +88,9 @@ internal sealed class TransferRules(
     public Changes File() => Save(it with { State = TransferState.Filed, Since = now, ClosedAt = now }, null, ("filed", TransferState.Filed, "", ""));
 
     private Changes Send(Actor by) =>
-        by.Member != it.Member ? Rulebook.TransferOwner
+        by.Member != it.Member ? TransferRefusals.Owner
         : it.State == TransferState.Draft ? Pass(it, by, "", TransferPath.Yes(it.Kind, it.State, paper: false))
-        : TransferPath.IsPast(TransferState.Draft, it.State) ? new Changes() : Rulebook.TransferClosed;
+        : TransferPath.IsPast(TransferState.Draft, it.State) ? new Changes() : TransferRefusals.Closed;
 
     private Changes Advance(Actor by, TransferState from, string letter, int validity)
     {
@@ -101,13 +101,13 @@ internal sealed class TransferRules(
 
         var (issues, receives) = (it.State == TransferState.SourceBranchOk, it.State == TransferState.InTransit);
         var shown = papers.Any(static p => p is { Slot: PaperSlot.CommitteeLetter, Accepted: not false });
-        var refusal = TransferPath.IsClosed(it.State) || HasExpired ? Rulebook.TransferClosed
-            : from != it.State ? Rulebook.TransferState
-            : AskHands(by) ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? Rulebook.TransferTwice : null)
+        var refusal = TransferPath.IsClosed(it.State) || HasExpired ? TransferRefusals.Closed
+            : from != it.State ? TransferRefusals.State
+            : AskHands(by) ?? (by.Member == map.Agreed && map.HasAnother(it.Desk, it.Member) ? TransferRefusals.Twice : null)
             ?? (letter.Length > TransferLimits.LetterLength || letter.Any(char.IsControl)
                 || (issues && letter.Length > 0 && validity is < 1 or > TransferLimits.LetterDays)
                 || (issues && letter.Length == 0 && it.Kind == TransferKind.Out)
-                || (receives && letter.Length == 0 && it.Kind == TransferKind.In && !shown) ? Rulebook.TransferLetter : null);
+                || (receives && letter.Length == 0 && it.Kind == TransferKind.In && !shown) ? TransferRefusals.Letter : null);
         if (refusal is not null)
         {
             return refusal;
@@ -123,36 +123,36 @@ internal sealed class TransferRules(
 
     private Changes Return(Actor by, string why) =>
         it.State == TransferState.Returned ? new Changes()
-        : !TransferPath.IsRunning(it.State) || HasExpired ? Rulebook.TransferClosed
+        : !TransferPath.IsRunning(it.State) || HasExpired ? TransferRefusals.Closed
         : AskHands(by) is { } hands ? hands
-        : PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? Rulebook.TransferReason
+        : PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? TransferRefusals.Reason
         : End(TransferState.Returned, "returned", by, it.DeskName ?? "", why);
 
     private Changes Withdraw(Actor by)
     {
         // A unit's case belongs to the committee of its source, and to the officer above who opened it.
         var own = it.Member is { } member ? member == by.Member : TransferRights.Holds(by, it.SourceOffice) || TransferRights.Opened(by, it, map.Source);
-        return !own ? Rulebook.TransferOwner
+        return !own ? TransferRefusals.Owner
             : it.State == TransferState.Withdrawn ? new Changes()
-            : !TransferPath.IsRunning(it.State) ? Rulebook.TransferClosed
+            : !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
             : End(TransferState.Withdrawn, "withdrawn", by, "", "");
     }
 
     private Changes Put(Actor by, TransferPaper paper) =>
-        !TransferPath.IsRunning(it.State) ? Rulebook.TransferClosed
-        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AskHands(by) is not null ? Rulebook.TransferHands
-        : papers.Any(held => held.Slot == paper.Slot && held.Accepted == true) ? Rulebook.TransferPaper
+        !TransferPath.IsRunning(it.State) ? TransferRefusals.Closed
+        : by.Member != it.Member && !TransferRights.Holds(by, it.Source) && AskHands(by) is not null ? TransferRefusals.Hands
+        : papers.Any(held => held.Slot == paper.Slot && held.Accepted == true) ? TransferRefusals.Paper
         : Place(paper, by, "paper", $"{paper.Slot}");
 
     private Changes Check(Actor by, PaperSlot slot, bool accepted, string why)
     {
         var paper = papers.FirstOrDefault(p => p.Slot == slot);
         var sits = new[] { it.Source, it.SourceOffice, it.Target, it.TargetOffice, it.Desk, it.Above };
-        return by.Member == it.Member ? Rulebook.TransferSelf
-            : !sits.Any(node => TransferRights.Holds(by, node)) ? Rulebook.TransferHands
-            : paper is null ? Rulebook.TransferPaper
-            : TransferPath.IsClosed(it.State) ? Rulebook.TransferClosed
-            : !accepted && PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? Rulebook.TransferReason
+        return by.Member == it.Member ? TransferRefusals.Self
+            : !sits.Any(node => TransferRights.Holds(by, node)) ? TransferRefusals.Hands
+            : paper is null ? TransferRefusals.Paper
+            : TransferPath.IsClosed(it.State) ? TransferRefusals.Closed
+            : !accepted && PlainText.CodePoints(why) is 0 or > TransferLimits.NoteCodePoints ? TransferRefusals.Reason
             : paper.Accepted == accepted ? new Changes()
             : Place(
                 paper with { Accepted = accepted, CheckedBy = by.Member, CheckedName = by.Name, CheckedAt = now, Why = accepted ? null : why },
@@ -171,16 +171,16 @@ internal sealed class TransferRules(
     private Changes Reach(Actor by, OutreachWay way, string note, string request)
     {
         var pocket = it is { IssuedAt: not null, ReceivedAt: null, State: TransferState.InTransit or TransferState.Expired };
-        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
-            : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice) ? Rulebook.TransferHands
-            : !pocket || it.Member is null ? Rulebook.TransferPocket
+        return !Enum.IsDefined(way) || way == OutreachWay.Invitation || PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+            : !TransferRights.Holds(by, it.Source) && !TransferRights.Holds(by, it.SourceOffice) ? TransferRefusals.Hands
+            : !pocket || it.Member is null ? TransferRefusals.Pocket
             : Save(it, by, ("sought", it.State, "", note)).Must(PocketService.Sought(by, request, way, note, it.Id, it.Member, it.Source!, now));
     }
 
     private Refusal? AskHands(Actor by) =>
-        by.Member == it.Member ? Rulebook.TransferSelf
+        by.Member == it.Member ? TransferRefusals.Self
         : TransferRights.Holds(by, it.Desk) || TransferRights.Holds(by, it.Above) ? null
-        : Rulebook.TransferHands;
+        : TransferRefusals.Hands;
 
     /// <summary>Passes the states, each a step of its own, and starts the clock of the one in which it rests.</summary>
     private Changes Pass(Transfer next, Actor by, string place, params TransferState[] states)
@@ -225,12 +225,12 @@ internal sealed class TransferRules(
     {
         if (standings.Count != it.Count || (it.Kind == TransferKind.Unit && standings.Any(s => s.Node != it.Source)))
         {
-            return Rulebook.TransferUnit;
+            return TransferRefusals.Unit;
         }
 
         if (it.Target is not null && (map.Target.Count == 0 || map.Target[0].Id != it.Target))
         {
-            return Rulebook.TransferTarget;
+            return TransferRefusals.Target;
         }
 
         // The month of the acceptance is still the source's.

@@ -43,18 +43,18 @@ public sealed class TransferService(
             || contact.DistinctBy(static line => line.Field).Count() < contact.Length
             || Array.Exists(contact, static line => PlainText.CodePoints(line.Text) > TransferLimits.PlaceCodePoints || !Enum.IsDefined(line.Field)))
         {
-            return Rulebook.TransferText;
+            return TransferRefusals.Text;
         }
 
         if (await organisation.Standing(by.Member, default) is not { } standing || !Rights.IsPartyMember(standing.Category))
         {
-            return Rulebook.TransferMember;
+            return TransferRefusals.Member;
         }
 
         if (await queries.RunningOf(by.Member) is { } running)
         {
             // A second tap may have opened this very case meanwhile.
-            return running == asked.Id ? new Changes() : Rulebook.TransferRunning;
+            return running == asked.Id ? new Changes() : TransferRefusals.Running;
         }
 
         var here = standing.Relation == Relation.Registered;
@@ -62,7 +62,7 @@ public sealed class TransferService(
         var target = await queries.Line(asked.Target);
         if (asked.Target is null ? !here || place.Length == 0 : !TakesIn(target, asked.Target) || (here && asked.Target == standing.Node))
         {
-            return Rulebook.TransferTarget;
+            return TransferRefusals.Target;
         }
 
         var it = new Transfer
@@ -107,11 +107,11 @@ public sealed class TransferService(
         }
 
         var roster = await queries.Roster(asked.Source!);
-        var refusal = !TransferRights.SendsUnits(by, source) ? Rulebook.TransferHands
-            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? Rulebook.TransferText
-            : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? Rulebook.TransferTarget
-            : roster.Count is 0 or > TransferLimits.UnitMost ? Rulebook.TransferUnit
-            : await queries.Held(asked.Source!) > 0 ? Rulebook.TransferRunning
+        var refusal = !TransferRights.SendsUnits(by, source) ? TransferRefusals.Hands
+            : PlainText.CodePoints(note) > TransferLimits.NoteCodePoints ? TransferRefusals.Text
+            : !TakesIn(target, asked.Target) || asked.Target == asked.Source ? TransferRefusals.Target
+            : roster.Count is 0 or > TransferLimits.UnitMost ? TransferRefusals.Unit
+            : await queries.Held(asked.Source!) > 0 ? TransferRefusals.Running
             : null;
         if (refusal is not null)
         {
@@ -138,8 +138,8 @@ public sealed class TransferService(
         }
 
         var changes = (await Rules(it, now)).Decide(by, asked);
-        return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? Rulebook.LetterOut
-            : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? Rulebook.PocketSoon
+        return asked is WithdrawTransfer && by.Member == it.Member && TransferPath.IsRunning(it.State) && await queries.HasLeft(id) ? TransferRefusals.LetterOut
+            : asked is ReachOut && changes.Refusal is null && await queries.WasSoughtLately(it.Member!, now) ? TransferRefusals.PocketSoon
             // A move to another job would end a secretary's post, so it waits for the answer to a filed change of contract.
             : asked is AdvanceTransfer && changes.Refusal is null && it.Reason == TransferReason.Work ? changes.Then(await guard.BeforeEnd(it.Member, otherCause: false))
             : changes;

@@ -31,10 +31,10 @@ public sealed class ActivityPlaces(CommandRunner commands, HubDatabase database,
         }
 
         var own = await Of(by.Member, id);
-        var refusal = row.State != ActivityState.Open ? Rulebook.ActivityNotOpen
-            : row.MembersOnly && !Rights.IsPartyMember(by.Category) ? Rulebook.ActivityMembersOnly
-            : (await Options(id)).FirstOrDefault(it => it.Nth == asked.Option) is not { } option ? Rulebook.ActivityOptions
-            : option.EndsAt <= now ? Rulebook.ActivityOver : null;
+        var refusal = row.State != ActivityState.Open ? ActivityRefusals.NotOpen
+            : row.MembersOnly && !Rights.IsPartyMember(by.Category) ? ActivityRefusals.MembersOnly
+            : (await Options(id)).FirstOrDefault(it => it.Nth == asked.Option) is not { } option ? ActivityRefusals.Options
+            : option.EndsAt <= now ? ActivityRefusals.Over : null;
         return refusal is not null ? refusal : row.Lock()
             .Must($"update activity set version = version where id = {id} and revision = {row.Revision}")
             .Then(own is null || own.Option == asked.Option ? new Changes() : await Drop(row, by.Member, own, now))
@@ -49,7 +49,7 @@ public sealed class ActivityPlaces(CommandRunner commands, HubDatabase database,
     public Task<Refusal?> Leave(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"leave {id}", async now =>
         await store.Visible(by, id) is not { } row ? Rulebook.NotFound
         : await Of(by.Member, id) is not { } own ? new Changes()
-        : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? Rulebook.ActivityOver
+        : !row.Runs(now) || (await Options(id))[own.Option].EndsAt <= now ? ActivityRefusals.Over
         : row.Lock().Then(await Drop(row, by.Member, own, now)));
 
     /// <summary>For the hosts alone, who share it. People who sign up are told that they give them their name.</summary>

@@ -30,7 +30,7 @@ public sealed class ActivityRooms(
 
         if ((await places.Options(id)).Where(it => IsOn(it, now)).MaxBy(static it => it.EndsAt) is not { } option)
         {
-            return new CommandOutcome(Rulebook.ActivityRoom, "");
+            return new CommandOutcome(ActivityRefusals.Room, "");
         }
 
         // Hosts who tap at once name the same gathering.

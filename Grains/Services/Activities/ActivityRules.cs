@@ -24,19 +24,19 @@ internal static partial class ActivityRules
     {
         if (plan is not { Options: { Length: >= 1 and <= OptionsMost } options } || options.Any(static it => it is null))
         {
-            return (plan!, Rulebook.ActivityOptions);
+            return (plan!, ActivityRefusals.Options);
         }
 
         if ((Line(plan.Title), Text(plan.About, needed: false), Line(plan.Place)) is not ({ } title, { } about, { } place)
             || options.Any(static it => Line(it.Title, needed: false) is null))
         {
-            return (plan, Rulebook.ActivityText);
+            return (plan, ActivityRefusals.Text);
         }
 
         plan = plan with { Title = title, About = about, Place = place, Options = [.. options.Select(static it => it with { Title = PlainText.Clean(it.Title) })] };
-        return (plan, options.Any(static it => it.Places is < 1 or > PlacesMost) ? Rulebook.ActivityOptions
-            : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms() ? Rulebook.ActivityTime
-            : plan.Kind == ActivityKind.Aid && plan.Options.Select(static it => it.Title).Concat([title, about, place]).Any(NamesHousehold) ? Rulebook.ActivityHousehold
+        return (plan, options.Any(static it => it.Places is < 1 or > PlacesMost) ? ActivityRefusals.Options
+            : !options.All(it => IsTimed(it, now)) || options.Max(static it => it.EndsAt) <= now.Ms() ? ActivityRefusals.Time
+            : plan.Kind == ActivityKind.Aid && plan.Options.Select(static it => it.Title).Concat([title, about, place]).Any(NamesHousehold) ? ActivityRefusals.Household
             : null);
     }
 

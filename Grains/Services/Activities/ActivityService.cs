@@ -22,7 +22,7 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
         var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
         Sql waiting = $"select count(*) from activity where proposer = {by.Member} and state = {ActivityState.Proposed} and ends_at > {now}";
         refusal = !organises && (await hosts.Over(by)).All(it => it.Id != asked.Node) ? Rulebook.NotFound
-            : refusal ?? (!organises && await database.First<long>(waiting) >= ProposalsMost ? Rulebook.ActivityProposals : null);
+            : refusal ?? (!organises && await database.First<long>(waiting) >= ProposalsMost ? ActivityRefusals.Proposals : null);
         if (refusal is not null)
         {
             return refusal;
@@ -45,9 +45,9 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
         var (plan, refusal) = ActivityRules.Check(asked.Plan, now);
         var before = await places.Options(id);
         // Nobody loses a place, or the task that they chose.
-        refusal = !row.Runs(now) ? Rulebook.ActivityOver : row.Revision != asked.Revision ? Rulebook.ActivityChanged : refusal
+        refusal = !row.Runs(now) ? ActivityRefusals.Over : row.Revision != asked.Revision ? ActivityRefusals.Changed : refusal
             ?? (before.Any(it => it.Taken > (plan.Options.ElementAtOrDefault(it.Nth)?.Places ?? 0)) || (plan.MembersOnly && !row.MembersOnly && before.Any(static it => it.Taken > 0))
-                ? Rulebook.ActivityTaken : null);
+                ? ActivityRefusals.Taken : null);
         if (refusal is not null)
         {
             return refusal;
@@ -77,8 +77,8 @@ public sealed class ActivityService(CommandRunner commands, HubDatabase database
 
         var declines = row.State == ActivityState.Proposed && row.Proposer != by.Member;
         Sql involved = $"select id from member where id <> {by.Member} and id in ({Involved(id)})";
-        return !row.Runs(now) ? Rulebook.ActivityOver
-            : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
+        return !row.Runs(now) ? ActivityRefusals.Over
+            : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
             : row.Becomes(declines ? ActivityState.Declined : ActivityState.Cancelled).Must($"update activity set reason = {reason}, called_off_at = {now} where id = {id}")
                 .Audit(ActivityActions.Cancel, row.Node, id).Then(await notices.Send(declines ? ActivityNews.Declined : ActivityNews.Cancelled, row, involved, now, reason));
     });

@@ -22,9 +22,9 @@ public sealed class Bidding(CommandRunner commands, HubDatabase database, Activi
         var changes = new Changes()
             .Must($"update activity set version = version + 1 where id = {id} and state = {ActivityState.Seeking} and way = {HostingWay.Bid} and due_at > {now}")
             .May($"delete from activity_bid where activity = {id} and node = {asked.Unit}");
-        return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now ? Rulebook.BidClosed
+        return row is not { State: ActivityState.Seeking, Way: HostingWay.Bid } || row.DueAt <= now ? ActivityRefusals.BidClosed
             : asked.Text is null ? changes
-            : ActivityRules.Text(asked.Text) is not { } text ? Rulebook.ActivityText
+            : ActivityRules.Text(asked.Text) is not { } text ? ActivityRefusals.Text
             : changes.Must($"insert into activity_bid (activity, node, text, at) values ({id}, {asked.Unit}, {text}, {now})");
     });
 
@@ -38,10 +38,10 @@ public sealed class Bidding(CommandRunner commands, HubDatabase database, Activi
         var standing = await database.First<long?>($"select standing from activity_bid where activity = {id} and node = {asked.Unit ?? ""}");
         var reason = ActivityRules.Text(asked.Reason, needed: standing != 1);
         Sql bidders = $"select node from activity_bid where activity = {id}";
-        return !row.Runs(now) ? Rulebook.ActivityOver
-            : row.State != ActivityState.Judged ? Rulebook.ActivityChanged
-            : standing is null || !await hosts.Exist(asked.Unit!) ? Rulebook.BidUnknown
-            : reason is null ? Rulebook.BidReason
+        return !row.Runs(now) ? ActivityRefusals.Over
+            : row.State != ActivityState.Judged ? ActivityRefusals.Changed
+            : standing is null || !await hosts.Exist(asked.Unit!) ? ActivityRefusals.BidUnknown
+            : reason is null ? ActivityRefusals.BidReason
             : row.Becomes(ActivityState.Open).Must($"update activity set reason = {reason} where id = {id}").Audit(ActivityActions.Award, row.Node, $"{id} {asked.Unit}")
                 .Then(HostSearch.Insert(id, asked.Unit!, HostState.Agreed, now)).Then(await hosting.OpenIfAgreed(row, by, now))
                 .Then(await notices.Send(standing == 1 ? ActivityNews.Awarded : ActivityNews.AwardedOtherwise, row, Hosts.Officers(bidders), now, reason));
@@ -60,8 +60,8 @@ public sealed class Bidding(CommandRunner commands, HubDatabase database, Activi
     }
 
     internal static Changes Call(ActivityRow row, SeekHost asked, DateTimeOffset now) =>
-        asked.Criteria is not { } criteria || criteria.Any(static it => ActivityRules.Line(it?.Name) is null) || !BidRules.AreSound(criteria) ? Rulebook.BidCriteria
-        : asked.Deadline is not { } deadline || !Moments.Is(deadline) || deadline <= now.Ms() || deadline >= row.StartsAt.Ms() ? Rulebook.BidDeadline
+        asked.Criteria is not { } criteria || criteria.Any(static it => ActivityRules.Line(it?.Name) is null) || !BidRules.AreSound(criteria) ? ActivityRefusals.BidCriteria
+        : asked.Deadline is not { } deadline || !Moments.Is(deadline) || deadline <= now.Ms() || deadline >= row.StartsAt.Ms() ? ActivityRefusals.BidDeadline
         : new Changes().Must($"update activity set due_at = {deadline} where id = {row.Id}").Insert(
             $"activity_criterion (activity, nth, name, weight)", criteria.Index(), it => $"{row.Id}, {it.Index}, {ActivityRules.Line(it.Item.Name)}, {it.Item.Weight}");
 

@@ -18,15 +18,15 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
 
     public Task<Refusal?> Seek(Actor by, string id, SeekHost asked) => commands.Run(by.Member, asked.RequestId, $"seek {id} {asked.Way}", async now =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.Runs(now) ? Rulebook.ActivityOver
-        : row.State != ActivityState.Proposed ? Rulebook.ActivityChanged
+        : !row.Runs(now) ? ActivityRefusals.Over
+        : row.State != ActivityState.Proposed ? ActivityRefusals.Changed
         : row.Becomes(ActivityState.Seeking).Audit(ActivityActions.Seek, row.Node, id)
             .Must($"update activity set way = {asked.Way}, due_at = null, reason = '' where id = {id}")
             .May($"delete from activity_host where activity = {id}").Then(Bidding.Forget(id))
             .Then(asked.Way switch
             {
                 HostingWay.Own => Insert(id, row.Node, HostState.Agreed, now).Then(await OpenIfAgreed(row, by, now)),
-                HostingWay.Rota => await AskNext(row, [], now) ?? (Changes)Rulebook.ActivityNoUnits,
+                HostingWay.Rota => await AskNext(row, [], now) ?? (Changes)ActivityRefusals.NoUnits,
                 HostingWay.Joint => await AskAll(row, by, asked.Hosts ?? [], now),
                 HostingWay.Bid => Bidding.Call(row, asked, now),
                 _ => new Changes(),
@@ -35,7 +35,7 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
     /// <summary>The organisers give up a way that leads nowhere. Sealed bids are owed their deadline.</summary>
     public Task<Refusal?> Rethink(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"rethink {id}", async _ =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? Rulebook.ActivityChanged
+        : row is not { State: ActivityState.Seeking, Way: not HostingWay.Bid } ? ActivityRefusals.Changed
         : Back(row).Audit(ActivityActions.Seek, row.Node, id));
 
     /// <summary>A unit claims the activity, or agrees where it was asked.</summary>
@@ -48,14 +48,14 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
 
         var own = (await store.HostsOf(id)).FirstOrDefault(it => it.Node == unit)?.State;
         var changes = row.Lock().TellDesk(unit).Audit(ActivityActions.Host, unit, id);
-        return !row.Runs(now) ? Rulebook.ActivityOver
+        return !row.Runs(now) ? ActivityRefusals.Over
             : own == HostState.Agreed ? new Changes()
-            : row.State != ActivityState.Seeking ? row.State == ActivityState.Open ? Rulebook.ActivityClaimed : Rulebook.ActivityChanged
+            : row.State != ActivityState.Seeking ? row.State == ActivityState.Open ? ActivityRefusals.Claimed : ActivityRefusals.Changed
             : own == HostState.Asked ? changes
                 .Must($"update activity_host set state = {HostState.Agreed} where activity = {id} and node = {unit} and state = {HostState.Asked}").Then(await OpenIfAgreed(row, by, now))
             : row.Way == HostingWay.Claim && (await hosts.Below(by, row.Node)).Any(it => it.Id == unit)
                 ? changes.Then(Insert(id, unit, HostState.Agreed, now)).Then(await OpenIfAgreed(row, by, now))
-            : Rulebook.ActivityNotAsked;
+            : ActivityRefusals.NotAsked;
     });
 
     /// <summary>
@@ -72,7 +72,7 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
         }
 
         var reason = ActivityRules.Text(asked.Reason);
-        if ((!row.Runs(now) ? Rulebook.ActivityOver : host.State == HostState.Declined ? Rulebook.ActivityChanged : reason is null ? Rulebook.ActivityReason : null) is { } refusal)
+        if ((!row.Runs(now) ? ActivityRefusals.Over : host.State == HostState.Declined ? ActivityRefusals.Changed : reason is null ? ActivityRefusals.Reason : null) is { } refusal)
         {
             return refusal;
         }
@@ -130,7 +130,7 @@ public sealed class HostSearch(CommandRunner commands, HubDatabase database, Act
     {
         if (units.Length is < JointLeast or > JointMost || !await hosts.Exist(units))
         {
-            return Rulebook.ActivityJoint;
+            return ActivityRefusals.Joint;
         }
 
         var changes = new Changes();

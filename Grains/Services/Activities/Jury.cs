@@ -41,10 +41,10 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
             where m.id in {added} and exists (select 1 from office where member = m.id and node like 'b-%' and ended_at is null) and not {Contest.FromBidder(id)}
             """;
         Sql jury = $"select member from activity_juror where activity = {id}";
-        return row.State != ActivityState.Judging ? Rulebook.ActivityChanged
+        return row.State != ActivityState.Judging ? ActivityRefusals.Changed
             : contest.Sitting.Length + added.Length is < BidRules.JurorsLeast or > BidRules.JurorsMost || !added.All(RequestId.IsValid)
-                || (await database.Query<string>(fit)).Count < added.Length ? Rulebook.BidJurors
-            : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms() ? Rulebook.BidDeadline
+                || (await database.Query<string>(fit)).Count < added.Length ? ActivityRefusals.BidJurors
+            : asked.Until <= now.Ms() || asked.Until > row.EndsAt.Ms() || asked.Until < row.DueAt.Ms() ? ActivityRefusals.BidDeadline
             : added.Aggregate(row.Becomes(row.State), (changes, juror) => changes.Tell(juror, DeskGrain.Notice, row.Node))
                 .Must($"update activity set due_at = {asked.Until} where id = {id}").Audit(ActivityActions.Jury, row.Node, id)
                 .Insert($"activity_juror (activity, member)", added, juror => $"{id}, {juror}")
@@ -55,10 +55,10 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
     {
         var contest = await Contest.Read(database, id);
         return await store.Visible(by, id) is not { } row || !contest.Sitting.Contains(by.Member) ? Rulebook.NotFound
-            : row.State != ActivityState.Judging || row.DueAt <= now ? Rulebook.BidClosed
-            : contest.Bids.All(it => it.Node != asked.Unit) ? Rulebook.BidUnknown
-            : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? Rulebook.BidMarked
-            : asked.Marks?.Length != contest.Criteria.Count || asked.Marks.Any(static it => it is < 0 or > BidRules.MarkMost) ? Rulebook.BidMarkRange
+            : row.State != ActivityState.Judging || row.DueAt <= now ? ActivityRefusals.BidClosed
+            : contest.Bids.All(it => it.Node != asked.Unit) ? ActivityRefusals.BidUnknown
+            : contest.Marks.Any(it => it.Unit == asked.Unit && it.Juror == by.Member) ? ActivityRefusals.BidMarked
+            : asked.Marks?.Length != contest.Criteria.Count || asked.Marks.Any(static it => it is < 0 or > BidRules.MarkMost) ? ActivityRefusals.BidMarkRange
             : row.Lock().TellDesk(row.Node).Tell(by.Member, DeskGrain.Notice, row.Node)
                 .Must($"insert into activity_mark (activity, node, member, marks, at) values ({id}, {asked.Unit}, {by.Member}, {string.Join(' ', asked.Marks)}, {now})");
     });
@@ -73,9 +73,9 @@ public sealed class Jury(CommandRunner commands, HubDatabase database, ActivityS
 
         var contest = await Contest.Read(database, id);
         var complete = contest.Complete;
-        var refusal = row.State != ActivityState.Judging ? Rulebook.ActivityChanged
-            : complete.Length < contest.Sitting.Length && now < row.DueAt ? Rulebook.BidMarking
-            : complete.Length < BidRules.JurorsLeast ? Rulebook.BidTooFew : null;
+        var refusal = row.State != ActivityState.Judging ? ActivityRefusals.Changed
+            : complete.Length < contest.Sitting.Length && now < row.DueAt ? ActivityRefusals.BidMarking
+            : complete.Length < BidRules.JurorsLeast ? ActivityRefusals.BidTooFew : null;
         if (refusal is not null)
         {
             return refusal;

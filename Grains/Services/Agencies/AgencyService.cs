@@ -29,17 +29,17 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     {
         if (!AgencyDirectory.KeptBy(by).Contains(asked.Node))
         {
-            return Rulebook.AgencyKeeper;
+            return AgencyRefusals.Keeper;
         }
 
         if (asked.Kind is not { } kind || !Enum.IsDefined(kind) || Name(asked.Name) is not { } name)
         {
-            return Rulebook.AgencyValues;
+            return AgencyRefusals.Values;
         }
 
         var id = Ids.New("ag-");
         Sql listed = $"select count(*) from agency where node = {asked.Node} and removed_at is null";
-        return await database.First<long>(listed) >= Most ? Rulebook.AgencyFull : new Changes().Answer(id).Audit(AgencyActions.Change, asked.Node!, id).Must($"""
+        return await database.First<long>(listed) >= Most ? AgencyRefusals.Full : new Changes().Answer(id).Audit(AgencyActions.Change, asked.Node!, id).Must($"""
             insert into agency (id, node, kind, name, position, created_at)
             select {id}, {asked.Node}, {kind}, {name}, (select coalesce(max(position), 0) + 1 from agency where node = {asked.Node}), {now} where ({listed}) < {Most}
             """);
@@ -48,7 +48,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     public Task<Refusal?> Change(Actor by, string id, ChangeAgency asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
         asked.Removed ? new Changes().Must($"update agency set removed_at = {now} where id = {id}").May($"delete from agency_contact where agency = {id}")
         : asked.MovesUp ? await MoveUp(agency)
-        : Name(asked.Name) is { } name ? new Changes().Must($"update agency set name = {name} where id = {id}") : Rulebook.AgencyValues);
+        : Name(asked.Name) is { } name ? new Changes().Must($"update agency set name = {name} where id = {id}") : AgencyRefusals.Values);
 
     /// <summary>A service that is removed stays readable in the cases that asked for it.</summary>
     public Task<Refusal?> SetService(Actor by, string id, SetAgencyService asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, async (agency, now) =>
@@ -68,10 +68,10 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         if (Name(asked.Name) is not { } name || asked.UsualDays is < 1 or > DaysMost || papers.Length > PapersMost || papers.Any(static it => PlainText.CodePoints(it) > CaseFile.NameMost)
             || partners.Length >= Parts.Most || partners.Except((await directory.Serving(agency.Node)).Select(static it => it.Id)).Any())
         {
-            return Rulebook.AgencyValues;
+            return AgencyRefusals.Values;
         }
 
-        return asked.Id is null && agency.Services.Length >= Most ? Rulebook.AgencyFull : new Changes().Must($"""
+        return asked.Id is null && agency.Services.Length >= Most ? AgencyRefusals.Full : new Changes().Must($"""
             insert into agency_service (id, agency, name, papers, usual_days, partners, created_at)
             values ({asked.Id ?? Ids.New("sv-")}, {id}, {name}, {string.Join('\n', papers)}, {asked.UsualDays}, {string.Join('\n', partners)}, {now})
             on conflict (id) do update set name = excluded.name, papers = excluded.papers, usual_days = excluded.usual_days, partners = excluded.partners
@@ -82,8 +82,8 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
     public Task<Refusal?> SetContact(Actor by, string id, SetAgencyContact asked) => Keep(by, id, asked.RequestId, AgencyActions.Change, (agency, now) => Task.FromResult(
         asked.Id is not null && !agency.Contacts.Any(it => it.Id == asked.Id) ? Rulebook.NotFound
         : asked.Removed && asked.Id is not null ? new Changes().Must($"delete from agency_contact where id = {asked.Id}")
-        : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone) ? Rulebook.AgencyValues
-        : asked.Id is null && agency.Contacts.Length >= Most ? Rulebook.AgencyFull
+        : (Name(asked.Name), CaseFile.Clean(asked.Phone, needed: false, NameMost)) is not ({ } name, { } phone) ? AgencyRefusals.Values
+        : asked.Id is null && agency.Contacts.Length >= Most ? AgencyRefusals.Full
         : new Changes().May($"update agency_contact set secret = null, linked_at = null, linked_by = null where id = {asked.Id ?? ""} and name <> {name}").Must($"""
             insert into agency_contact (id, agency, name, phone, created_at) values ({asked.Id ?? Ids.New("ap-")}, {id}, {name}, {phone}, {now})
             on conflict (id) do update set name = excluded.name, phone = excluded.phone
@@ -118,7 +118,7 @@ public sealed class AgencyService(CommandRunner commands, HubDatabase database, 
         commands.Run(by.Member, request, $"{action} {id}", async now => Array.Find((await directory.For(by)).Agencies, it => it.Id == id) switch
         {
             null => Rulebook.NotFound,
-            { MayKeep: false } => Rulebook.AgencyKeeper,
+            { MayKeep: false } => AgencyRefusals.Keeper,
             var agency => new Changes().Audit(action, agency.Node, id).Then(await decide(agency, now)),
         });
 

@@ -27,7 +27,7 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
         // Most taps of a rush end after this one read.
         await database.First<string>($"""
             select a.node from appointment p join agency a on a.id = p.agency where p.duty = {duty} and p.starts_at = {asked.At} and p.{DutyDayRow.Holds} and p.member <> {by.Member}
-            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new CommandOutcome(Rulebook.SlotTaken, "") : await Take(by, duty, asked);
+            """) is { } node && by.Path.Contains($"/{node}/", StringComparison.Ordinal) ? new CommandOutcome(AppointmentRefusals.SlotTaken, "") : await Take(by, duty, asked);
 
     /// <summary>Everybody who waits is told, and nothing is kept for them: the first tap wins.</summary>
     public Task<Refusal?> Cancel(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
@@ -39,7 +39,7 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
 
         if (row.State != AppointmentState.Booked || row.StartsAt <= now)
         {
-            return row.State is AppointmentState.Cancelled or AppointmentState.CalledOff ? new Changes() : Rulebook.AppointmentBegun;
+            return row.State is AppointmentState.Cancelled or AppointmentState.CalledOff ? new Changes() : AppointmentRefusals.Begun;
         }
 
         Sql waiting = $"select member from appointment_wait where duty = {row.Duty} and member <> {by.Member}";
@@ -54,7 +54,7 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
     public Task<Refusal?> Wait(Actor by, string duty, WaitForSlot asked) => commands.Run(by.Member, asked.RequestId, $"wait {duty} {asked.Waits}", async now =>
         await appointments.Visible(by, duty) is not { } day ? Rulebook.NotFound
         : !asked.Waits ? new Changes().May($"delete from appointment_wait where duty = {duty} and member = {by.Member}")
-        : !day.IsOpenAt(now) ? Rulebook.DutyOver
+        : !day.IsOpenAt(now) ? AppointmentRefusals.DutyOver
         : new Changes().May($"insert into appointment_wait (duty, member, at) values ({duty}, {by.Member}, {now}) on conflict do nothing"));
 
     public Task<Refusal?> Tick(Actor by, string id, TickPapers asked) => commands.Run(by.Member, asked.RequestId, $"tick {id}", async _ =>
@@ -86,12 +86,12 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
 
         if (day.CancelledAt is not null || asked.At <= now.Ms() || day.Slots.All(it => it.Ms() != asked.At))
         {
-            return Rulebook.DutyOver;
+            return AppointmentRefusals.DutyOver;
         }
 
         if (await database.First<(string Id, string Member)?>($"select id, member from appointment where duty = {duty} and starts_at = {asked.At} and {DutyDayRow.Holds}") is var (had, holder))
         {
-            return holder == by.Member ? new Changes().Answer(had) : Rulebook.SlotTaken;
+            return holder == by.Member ? new Changes().Answer(had) : AppointmentRefusals.SlotTaken;
         }
 
         var (id, own) = (Ids.New("ap-"), await appointments.Of(by.Member, now));
@@ -101,9 +101,9 @@ public sealed class AppointmentService(CommandRunner commands, HubDatabase datab
 
         // The person's own tap may have been committed between the two reads.
         return own.FirstOrDefault(it => it.Duty == duty && it.StartsAt == time.From && it.State == AppointmentState.Booked) is { } same ? new Changes().Answer(same.Id)
-            : open.Length >= most ? most == 1 ? Rulebook.AppointmentsLimited : Rulebook.AppointmentsOpen
-            : open.Any(time.Overlaps) ? Rulebook.AppointmentOverlaps
-            : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? Rulebook.AppointmentService
+            : open.Length >= most ? most == 1 ? AppointmentRefusals.AppointmentsLimited : AppointmentRefusals.AppointmentsOpen
+            : open.Any(time.Overlaps) ? AppointmentRefusals.Overlaps
+            : asked.Service is not null && (await appointments.Services([day.Agency]))[day.Agency].All(it => it.Id != asked.Service) ? AppointmentRefusals.Service
             // The person is locked too, so that their taps on different days are counted one after the other.
             : day.Lock().Must($"update member set version = version where id = {by.Member}").Then(Insert(id, duty, day.Agency, by.Member, asked.Service, time, now))
                 .Must($"update appointment set at = at where id = {id} and (select count(*) {others}) < {most} and not exists (select 1 {others} and starts_at < {time.To} and ends_at > {time.From})")

@@ -51,7 +51,7 @@ public sealed class NoShows(
         await appointments.Read($"p.id = {id} and p.{DutyDayRow.Holds} and {SeenBy(by)}") is not [var row] || !by.SpeaksFor(row.Agency, row.Node) ? Rulebook.NotFound
         : (await Names(by, [row.Member])).Count == 0 ? await EnterUnseen(by, row, asked.Missed, now)
         : asked.Missed == (row.State == AppointmentState.NoShow) ? new Changes()
-        : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? Rulebook.NoShowDay
+        : asked.Missed && (row.State != AppointmentState.Booked || !IsToday(row, now)) ? AppointmentRefusals.NoShowDay
         : await Record(by, row, asked.Missed, now));
 
     /// <summary>有误, as a case at the directory's desk, because a correction would go to the person's branch.</summary>
@@ -64,7 +64,7 @@ public sealed class NoShows(
 
         if (row.Dispute is not null || row.State != AppointmentState.NoShow)
         {
-            return row.State is AppointmentState.NoShow or AppointmentState.Lifted ? new Changes() : Rulebook.NoShowNone;
+            return row.State is AppointmentState.NoShow or AppointmentState.Lifted ? new Changes() : AppointmentRefusals.NoShowNone;
         }
 
         var barred = await database.Query<string>($"""
@@ -77,11 +77,11 @@ public sealed class NoShows(
             file => new Changes().Must($"update appointment set dispute = {file.Id} where id = {id} and dispute is null"));
 
         // If only the person's own people could decide, the doubt counts for the person.
-        return filed.Refusal == Rulebook.CaseNoDesk ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'") : filed;
+        return filed.Refusal == CaseRefusals.NoDesk ? new Changes().Must($"update appointment set state = 'Lifted' where id = {id} and state = 'NoShow'") : filed;
     });
 
     /// <summary>The answer depends on the day alone, so that trying tells nothing of what was entered before.</summary>
-    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => !IsToday(row, now) ? Rulebook.NoShowDay
+    private async Task<Changes> EnterUnseen(DutyCaller by, AppointmentRow row, bool missed, DateTimeOffset now) => !IsToday(row, now) ? AppointmentRefusals.NoShowDay
         : row.State == (missed ? AppointmentState.Booked : AppointmentState.NoShow) ? await Record(by, row, missed, now)
         : new Changes().Must($"update appointment set at = at where id = {row.Id}");
 
@@ -127,7 +127,7 @@ public sealed class NoShowKind(HubDatabase database) : IFeature, ICaseKind
     public async Task<Changes> After(CaseStep taken, CaseFile file) => taken switch
     {
         CaseStep.Answer when file.Answers[^1].Outcome == Lifted => new Changes().May($"update appointment set state = 'Lifted' where dispute = {file.Id}"),
-        CaseStep.Answer when await database.First<string>($"select id from appointment where dispute = {file.Id} and state = 'Lifted'") is not null => Rulebook.NoShowNone,
+        CaseStep.Answer when await database.First<string>($"select id from appointment where dispute = {file.Id} and state = 'Lifted'") is not null => AppointmentRefusals.NoShowNone,
         CaseStep.Withdraw => new Changes().May($"update appointment set dispute = null where dispute = {file.Id}"),
         _ => new Changes(),
     };

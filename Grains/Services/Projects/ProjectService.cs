@@ -31,10 +31,10 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
         return Task.FromResult(
             !Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
             : asked.Plan is not { Steps: { } steps } plan || ActivityRules.Line(plan.Title) is not { } title || ActivityRules.Text(plan.About) is not { } about
-                || ActivityRules.Text(plan.Sites, needed: false) is not { } sites || ActivityRules.Text(plan.Partners, needed: false) is not { } partners ? Rulebook.ActivityText
-            : plan.Places is < 0 or > ActivityRules.PlacesMost ? Rulebook.ProjectPlaces
+                || ActivityRules.Text(plan.Sites, needed: false) is not { } sites || ActivityRules.Text(plan.Partners, needed: false) is not { } partners ? ActivityRefusals.Text
+            : plan.Places is < 0 or > ActivityRules.PlacesMost ? ProjectRefusals.Places
             : steps.Length > StepsMost || steps.Any(it => ActivityRules.Line(it?.Title) is null || it!.Day <= today || it.Day > today.AddYears(YearsMost))
-                || steps.DistinctBy(static it => it.Day).Count() < steps.Length ? Rulebook.ProjectSteps
+                || steps.DistinctBy(static it => it.Day).Count() < steps.Length ? ProjectRefusals.Steps
             : Insert(id, asked.Node!, new ProjectPlan(title, about, sites, partners, plan.Places, [.. steps.Select(static it => it with { Title = ActivityRules.Line(it.Title)! })]), now)
                 .Answer(id).Audit(ProjectActions.Offer, asked.Node!, id).TellOpenPages(ActivityNotices.Project, id));
     });
@@ -44,8 +44,8 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
         Sql open = $"select count(*) from project where unit = {asked.Unit ?? ""} and state in {ProjectRow.Held}";
         return await projects.Visible(by, id) is not { } row || (await hosts.Below(by, row.Node)).All(it => it.Id != asked.Unit) ? Rulebook.NotFound
             : row.IsHeld && row.Unit == asked.Unit ? new Changes()
-            : row.State != ProjectState.Free ? row.IsHeld ? Rulebook.ProjectClaimed : Rulebook.ProjectChanged
-            : await database.First<long>(open) >= OpenMost ? Rulebook.ProjectsOpen
+            : row.State != ProjectState.Free ? row.IsHeld ? ProjectRefusals.Claimed : ProjectRefusals.Changed
+            : await database.First<long>(open) >= OpenMost ? ProjectRefusals.ProjectsOpen
             // Locks the unit, so that its claims of different projects are counted one after the other.
             : new Changes().Must($"update node set name = name where id = {asked.Unit} and dissolved_at is null")
                 .Then(await RunOn(row with { Unit = asked.Unit }, ProjectEntryKind.Claimed, "", now))
@@ -62,7 +62,7 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
         // It is free by now, whether or not the clock has had its turn.
         if (row is { State: ProjectState.Asked, Step: null } && row.DueAt <= now)
         {
-            return Rulebook.ProjectChanged;
+            return ProjectRefusals.Changed;
         }
 
         var (today, pictures) = (calendar.DateOf(now), asked.Pictures ?? []);
@@ -71,7 +71,7 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
             select count(*) from media where id in {pictures} and owner = {by.Member} and gathering = {id} and not exists (select 1 from project_picture where media = media.id)
             """))
         {
-            return Rulebook.ProjectReport;
+            return ProjectRefusals.Report;
         }
 
         var upTo = asked.Step && row.Step > today ? row.Step.Value : today;
@@ -82,21 +82,21 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
 
     public Task<Refusal?> Return(Actor by, string id, ReasonedRequest asked) => commands.Run(by.Member, asked.RequestId, $"return {id}", async now =>
         await projects.Visible(by, id) is not { } row || !row.IsHeldBy(by) ? Rulebook.NotFound
-        : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
+        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
         : row.Becomes(ProjectState.Free, ProjectEntryKind.Returned, reason, now).Audit(ProjectActions.Return, row.Unit!, id)
             .Then(await due.Tell(row, ActivityNews.ProjectReturned, now, reason)));
 
     public Task<Refusal?> Decide(Actor by, string id, DecideProject asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Free}", async now =>
         await projects.Visible(by, id) is not { } row || !row.IsAbove(by) ? Rulebook.NotFound
-        : row.State != ProjectState.Overdue ? Rulebook.ProjectChanged
-        : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
+        : row.State != ProjectState.Overdue ? ProjectRefusals.Changed
+        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
         : (asked.Free ? row.Becomes(ProjectState.Free, ProjectEntryKind.Freed, reason, now).Then(await due.Tell(row, ActivityNews.ProjectFreed, now, reason))
             : await RunOn(row, ProjectEntryKind.Kept, reason, now)).TellDesk(row.Node).Audit(ProjectActions.Decide, row.Node, id));
 
     public Task<Refusal?> Withdraw(Actor by, string id, ReasonedRequest asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async now =>
         await projects.Visible(by, id) is not { } row || !Hosts.Organises(by, row.Path) ? Rulebook.NotFound
-        : row.State is ProjectState.Done or ProjectState.Withdrawn ? Rulebook.ProjectChanged
-        : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
+        : row.State is ProjectState.Done or ProjectState.Withdrawn ? ProjectRefusals.Changed
+        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
         : row.Becomes(ProjectState.Withdrawn, ProjectEntryKind.Withdrawn, reason, now).Audit(ProjectActions.Withdraw, row.Node, id)
             .Then(await due.Tell(row, ActivityNews.ProjectWithdrawn, now, reason)));
 
@@ -107,8 +107,8 @@ public sealed class ProjectService(CommandRunner commands, HubDatabase database,
         return await projects.Visible(by, id) is not { } row ? Rulebook.NotFound
             : !asked.Joins ? changes.May($"delete from project_place where project = {id} and member = {by.Member}")
             : await projects.HasPlace(by.Member, id) ? new Changes()
-            : !row.IsHeld ? Rulebook.ActivityNotOpen
-            : row.Taken >= row.Places ? Rulebook.ProjectFull
+            : !row.IsHeld ? ActivityRefusals.NotOpen
+            : row.Taken >= row.Places ? ProjectRefusals.Full
             : changes.Must($"update project set version = version where id = {id} and state in {ProjectRow.Held}").Must($"""
                 insert into project_place (project, member, at) select {id}, {by.Member}, {now} where (select count(*) from project_place where project = {id}) < {row.Places}
                 """);

@@ -52,12 +52,12 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
         var agencies = Array.FindAll(await directory.Serving(node), it => wanted.Contains(it.Id));
         if (wanted is [] || agencies.Length < wanted.Length)
         {
-            return Rulebook.PartAgencies;
+            return ServiceRefusals.PartAgencies;
         }
 
         if (CaseFile.Clean(asked.Text) is not { } text)
         {
-            return Rulebook.CaseText;
+            return CaseRefusals.Text;
         }
 
         var limit = await limits.Of(CaseLimit.ServicePart, file.Row.FiledAt);
@@ -66,7 +66,7 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
             file.Assign(new CaseParty(agency.Id, PartyRole.Consulted, agency.Name), limit, text);
         }
 
-        return Parts.Counted(file).Count() > Parts.Most ? Rulebook.PartAgencies : ServiceKind.AskUnnamed(file, text);
+        return Parts.Counted(file).Count() > Parts.Most ? ServiceRefusals.PartAgencies : ServiceKind.AskUnnamed(file, text);
     });
 
     public Task<Refusal?> Enter(Actor by, string id, EnterPartAnswer asked) => OnPart(by, id, asked.RequestId, "enter", asked.Agency, (file, part) =>
@@ -75,7 +75,7 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
         var since = Parts.Answers(file, part).Select(static it => it.Entry).LastOrDefault()?.At ?? file.Row.FiledAt;
         if (CaseFile.Clean(asked.Who, most: CaseFile.NameMost) is not { } who || asked.At > file.Now.ToUnixTimeMilliseconds() || asked.At < since.Ms() - (since.Ms() % TimeSpan.MillisecondsPerMinute))
         {
-            return Rulebook.PartCall;
+            return ServiceRefusals.PartCall;
         }
 
         var at = DateTimeOffset.FromUnixTimeMilliseconds(asked.At);
@@ -87,12 +87,12 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
     {
         if (!Parts.MayDrop(file, part))
         {
-            return Rulebook.PartAnswered;
+            return ServiceRefusals.PartAnswered;
         }
 
         if (CaseFile.Clean(asked.Reason) is not { } reason)
         {
-            return Rulebook.CaseText;
+            return CaseRefusals.Text;
         }
 
         file.Settle(part.Side, Parts.Dropped, reason);
@@ -102,7 +102,7 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
     /// <summary>Only the filer decides about their name.</summary>
     public Task<Refusal?> Name(CaseCaller by, string id, NameFiler asked) => cases.Act(by, id, asked.RequestId, "name", async file =>
     {
-        var refusal = await Find(id) is null ? Rulebook.NotFound : file.Me?.Role != PartyRole.Owner ? Rulebook.CaseFilerOnly : file.Row.IsRunning ? null : Rulebook.CaseMovedOn;
+        var refusal = await Find(id) is null ? Rulebook.NotFound : file.Me?.Role != PartyRole.Owner ? CaseRefusals.FilerOnly : file.Row.IsRunning ? null : CaseRefusals.MovedOn;
         if (refusal is null && file.Me!.IsUnnamed == asked.Named)
         {
             file.Join(file.Me with { IsUnnamed = !asked.Named });
@@ -113,7 +113,7 @@ public sealed class Brokering(HubDatabase database, CaseService cases, CaseLimit
     });
 
     private Task<Refusal?> OnPart(Actor by, string id, string? request, string what, string? agency, Func<CaseFile, CaseParty, Refusal?> take) =>
-        Broker(by, id, request, what, (file, _) => Task.FromResult(file.Party(agency ?? "") is { Role: PartyRole.Consulted } part ? take(file, part) : Rulebook.PartAgencies));
+        Broker(by, id, request, what, (file, _) => Task.FromResult(file.Party(agency ?? "") is { Role: PartyRole.Consulted } part ? take(file, part) : ServiceRefusals.PartAgencies));
 
     private Task<Refusal?> Broker(Actor by, string id, string? request, string what, Func<CaseFile, string, Task<Refusal?>> take) =>
         cases.Act(CaseCaller.Of(by), id, request, what, async file =>

@@ -39,17 +39,17 @@ public static class Parts
         var outcome = answer switch { PartAnswer.Yes => Yes, PartAnswer.YesIf => YesIf, PartAnswer.No => No, PartAnswer.NotOurs => NotOurs, _ => null };
         if (!file.Row.IsRunning || part.Outcome == Dropped)
         {
-            return Rulebook.CaseMovedOn;
+            return CaseRefusals.MovedOn;
         }
 
         if (outcome is null || CaseFile.Clean(typed, needed: outcome != Yes) is not { } text)
         {
-            return Rulebook.PartAnswer;
+            return ServiceRefusals.PartAnswer;
         }
 
         if (outcome == NotOurs && Answers(file, part).LastOrDefault().Outcome == No)
         {
-            return Rulebook.PartRefused;
+            return ServiceRefusals.PartRefused;
         }
 
         file.Settle(part.Side, outcome, text);

@@ -23,7 +23,7 @@ public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseK
 
     /// <summary>What is written for an agency is often copied from the request, and may still have the name in it.</summary>
     internal static Refusal? AskUnnamed(CaseFile file, string text) =>
-        file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && Folded.Names(text, filer.Name) ? Rulebook.PartNamed : null;
+        file.Party(CaseParty.Filer) is { IsUnnamed: true } filer && Folded.Names(text, filer.Name) ? ServiceRefusals.PartNamed : null;
 
     private async Task<Refusal?> Quote(CaseFile file)
     {
@@ -31,7 +31,7 @@ public sealed partial class ServiceKind(HubDatabase database) : IFeature, ICaseK
         if ((outcome == Approved || Approval().IsMatch(Folded.Whole(file.Answers[^1].Decision.Replace('\n', ';')).Text.Replace(" ", "", StringComparison.Ordinal)))
             && !await Parts.AllAgree(file, database))
         {
-            return Rulebook.PartsDisagree;
+            return ServiceRefusals.PartsDisagree;
         }
 
         file.Quote(Parts.Quotes(file, outcome == Refused ? Parts.No : Parts.YesIf));

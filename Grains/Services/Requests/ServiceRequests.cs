@@ -31,7 +31,7 @@ public sealed class ServiceRequests(
     public async Task<(Refusal?, CaseReadership?)> Preview(Actor by, FileServiceRequest asked, CancellationToken cancellation = default)
     {
         var (refusal, filing) = await Plan(by, asked, clock.Now());
-        return refusal is not null ? (refusal, null) : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership) : (Rulebook.CaseNoDesk, null);
+        return refusal is not null ? (refusal, null) : await cases.Preview(by, filing!, cancellation) is { } readership ? (null, readership) : (CaseRefusals.NoDesk, null);
     }
 
     /// <summary>Answers the id of the case. A question or a code that comes again gives the same one.</summary>
@@ -40,7 +40,7 @@ public sealed class ServiceRequests(
         var outcome = await commands.RunFor(by.Member, asked.RequestId, $"service {asked.Service} {asked.Question}", now => Decide(by, asked, now));
         // The question has a log of its own. Where this fails the filer sends again, and only this is left to do.
         return outcome.Refusal is null && asked.Question is { } question
-            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal is { } refusal && refusal != Rulebook.ConsultationMoved
+            && (await grains.GetGrain<IConsultationGrain>(question).Submit(new GoOnAsRequest(by))).Refusal is { } refusal && refusal != ConsultationRefusals.Moved
             ? new CommandOutcome(refusal, "") : outcome;
     }
 
@@ -48,8 +48,8 @@ public sealed class ServiceRequests(
     {
         var (refusal, filing) = await Plan(by, asked, now);
         var (filer, phone) = (filing?.Parties[0], CaseFile.Clean(asked.Visitor?.Phone, needed: false, CaseFile.NameMost));
-        refusal ??= CaseFile.Clean(asked.Text) is null ? Rulebook.CaseText
-            : asked.Visitor is not null && (filer!.Secret is null || phone is null || CaseFile.Clean(filer.Name, most: CaseFile.NameMost) is null) ? Rulebook.ServiceVisitor : null;
+        refusal ??= CaseFile.Clean(asked.Text) is null ? CaseRefusals.Text
+            : asked.Visitor is not null && (filer!.Secret is null || phone is null || CaseFile.Clean(filer.Name, most: CaseFile.NameMost) is null) ? ServiceRefusals.Visitor : null;
         if (refusal is not null)
         {
             return refusal;
@@ -82,9 +82,9 @@ public sealed class ServiceRequests(
         var listed = await directory.For(by);
         var agency = Array.Find(listed.Agencies, it => it.Services.Any(service => service.Id == asked.Service));
         var unit = agency?.Units.FirstOrDefault(it => it.Id == (asked.Unit ?? it.Id));
-        var refusal = asked.Visitor is not null && listed.Keeps is [] ? Rulebook.ServiceCounter
+        var refusal = asked.Visitor is not null && listed.Keeps is [] ? ServiceRefusals.Counter
             : asked.Service is not null && agency is null ? Rulebook.NotFound
-            : agency?.Kind == AgencyKind.Unit && (unit is null || asked.Visitor is not null) ? Rulebook.ServiceUnit
+            : agency?.Kind == AgencyKind.Unit && (unit is null || asked.Visitor is not null) ? ServiceRefusals.Unit
             : asked.Question is { } question && (asked.Visitor is not null
                 || await database.First<string>($"select id from consultation where id = {question} and member = {by.Member} and head > 0") is null) ? Rulebook.NotFound
             : null;

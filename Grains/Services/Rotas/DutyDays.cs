@@ -25,15 +25,15 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
         var (id, today) = (Ids.New("dd-"), calendar.DateOf(now));
         if (DutyHours.Clean(asked.Hours) is not { } hours || asked.Day < today || asked.Day > today.AddDays(DaysAhead))
         {
-            return Rulebook.RotaHours;
+            return RotaRefusals.Hours;
         }
 
         var midnight = calendar.At(asked.Day, TimeOnly.MinValue);
         Sql overlapping = $"""
             select count(*) from duty_day where agency = {asked.Agency} and cancelled_at is null and starts_at < {midnight.AddMinutes(hours.Ends)} and ends_at > {midnight.AddMinutes(hours.Starts)}
             """;
-        return midnight.AddMinutes(hours.Ends) <= now ? Rulebook.RotaHours
-            : await database.First<long>(overlapping) > 0 ? Rulebook.RotaTwice
+        return midnight.AddMinutes(hours.Ends) <= now ? RotaRefusals.Hours
+            : await database.First<long>(overlapping) > 0 ? RotaRefusals.Twice
             : new Changes().Must($"update agency set name = name where id = {asked.Agency}").Then(Insert(id, asked.Agency!, midnight, hours, byRota: false))
                 .Must($"update duty_day set entered_at = {now} where id = {id} and ({overlapping}) = 1")
                 .Audit(RotaActions.Add, node, id).Then(by.LinkUsed()).TellOpenPages(DutyDayRow.Notice, id);
@@ -41,8 +41,8 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
 
     public Task<Refusal?> Cancel(DutyCaller by, string id, ReasonedRequest asked) => commands.Run(by.Id, asked.RequestId, $"cancel {id}", async now =>
         await duties.SpokenFor(by, id) is not { } row ? Rulebook.NotFound
-        : !row.IsOpenAt(now) ? Rulebook.DutyOver
-        : ActivityRules.Text(asked.Reason) is not { } reason ? Rulebook.ActivityReason
+        : !row.IsOpenAt(now) ? AppointmentRefusals.DutyOver
+        : ActivityRules.Text(asked.Reason) is not { } reason ? ActivityRefusals.Reason
         : (await Cancel(row, reason, now)).Audit(RotaActions.Cancel, row.Node, id).Then(by.LinkUsed()));
 
     /// <summary>Each agency says it for its own day, and the second consent makes the swap. People had booked the agency, so their appointments are called off.</summary>
@@ -64,10 +64,10 @@ public sealed class DutyDays(CommandRunner commands, HubDatabase database, RotaQ
 
         if (own.Agency == other.Agency || new[] { own, other }.Any(it => it.CancelledAt is not null || it.StartsAt <= now))
         {
-            return Rulebook.RotaSwap;
+            return RotaRefusals.Swap;
         }
 
-        return (by.Contact?.Name ?? ActivityRules.Line(asked.Who)) is not { } who ? Rulebook.RotaWho
+        return (by.Contact?.Name ?? ActivityRules.Line(asked.Who)) is not { } who ? RotaRefusals.Who
             : other.SwapWith != own.Id
                 ? changes.Must($"update duty_day set swap_with = {other.Id}, swap_by = {who}, version = version + 1 where id = {id}").Audit(RotaActions.Consent, own.Node, id).Then(by.LinkUsed())
             : changes.Then(await CallOff(own, "", now)).Then(await CallOff(other, "", now)).Audit(RotaActions.Swap, own.Node, $"{id} {other.Id}").Then(by.LinkUsed())

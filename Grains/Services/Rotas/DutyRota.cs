@@ -21,11 +21,11 @@ public sealed class DutyRota(CommandRunner commands, HubDatabase database, RotaQ
 
         if (asked.Plan is not { Weekdays: { } weekdays } || weekdays.Any(static it => it is < 0 or > 6) || DutyHours.Clean(asked.Plan.Hours) is not { } hours)
         {
-            return Rulebook.RotaHours;
+            return RotaRefusals.Hours;
         }
 
-        if ((asked.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? Rulebook.VenueChanged
-            : weekdays.Length > 0 && (await Members(node)).Count == 0 ? Rulebook.RotaEmpty : null) is { } refusal)
+        if ((asked.Version != ((await duties.RotaOf(node))?.Version ?? 0) ? VenueRefusals.Changed
+            : weekdays.Length > 0 && (await Members(node)).Count == 0 ? RotaRefusals.Empty : null) is { } refusal)
         {
             return refusal;
         }

@@ -67,14 +67,14 @@ public sealed class Circle(CommandRunner commands, HubDatabase database, IOrgani
 
     public Task<Refusal?> Set(Actor by, string node, SetRegisteredPlace asked) => commands.Run(by.Member, asked.RequestId, $"registered place {node}", async _ =>
         await organisation.Node(node, default) is not { } unit || !Hosts.Organises(by, unit.Path) ? Rulebook.NotFound
-        : (ActivityRules.Line(asked.Address), Position.Of(asked.Position)) is not ({ } address, { } at) ? Rulebook.VenuePlace
+        : (ActivityRules.Line(asked.Address), Position.Of(asked.Position)) is not ({ } address, { } at) ? VenueRefusals.Place
         : Place(node, address, at).Audit(VenueActions.Place, node));
 
     /// <summary>It applies from the first day of the next month.</summary>
     public Task<Refusal?> Set(Actor by, SetCirclePolicy asked) => commands.Run(by.Member, asked.RequestId, $"circle-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
-        : asked.Metres is < MetresLeast or > MetresMost || ActivityRules.Line(asked.Source) is not { } source ? Rulebook.VenueCircle
-        : asked.Version != (await Policies()).Count ? Rulebook.VenueChanged
+        : asked.Metres is < MetresLeast or > MetresMost || ActivityRules.Line(asked.Source) is not { } source ? VenueRefusals.Circle
+        : asked.Version != (await Policies()).Count ? VenueRefusals.Changed
         : new Changes().Audit(VenueActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node).Must($"""
             insert into circle_policy (version, day, metres, source) values ({asked.Version + 1}, {calendar.DateOf(now).AddDays(1 - calendar.DateOf(now).Day).AddMonths(1)}, {asked.Metres}, {source})
             """));

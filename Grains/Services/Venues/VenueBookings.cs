@@ -35,7 +35,7 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
 
         if ((ActivityRules.Line(asked.Purpose), TimesOf(asked, now)) is not ({ } purpose, { } times))
         {
-            return ActivityRules.Line(asked.Purpose) is null ? Rulebook.VenuePurpose : Rulebook.VenueTime;
+            return ActivityRules.Line(asked.Purpose) is null ? VenueRefusals.Purpose : VenueRefusals.Time;
         }
 
         // A second tap under another request id asks for what the person has already.
@@ -49,7 +49,7 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
         }
 
         Sql open = $"select count(*) from venue_booking b where b.unit = {asked.Unit} and b.ends_at > {now} and exists (select 1 from venue_time where booking = b.id and holds = 1 and ends_at > {now})";
-        if ((await Conflicts(venue, times) ?? (await database.First<long>(open) >= OpenMost ? Rulebook.VenuesOpen : null)) is { } refusal)
+        if ((await Conflicts(venue, times) ?? (await database.First<long>(open) >= OpenMost ? VenueRefusals.VenuesOpen : null)) is { } refusal)
         {
             return refusal;
         }
@@ -65,8 +65,8 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
 
     public Task<Refusal?> Decide(Actor by, string id, DecideBooking asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Approve}", async now =>
         await venues.Bookings($"b.id = {id}") is not [var row] || !row.IsDecidedBy(by) ? Rulebook.NotFound
-        : row.State != BookingState.Held || row.HeldUntil <= now ? Rulebook.VenueDecided.After(row.DeciderName)
-        : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? Rulebook.ActivityReason
+        : row.State != BookingState.Held || row.HeldUntil <= now ? VenueRefusals.Decided.After(row.DeciderName)
+        : ActivityRules.Text(asked.Reason, needed: !asked.Approve) is not { } reason ? ActivityRefusals.Reason
         : row.Becomes(asked.Approve ? BookingState.Booked : BookingState.Declined, by.Member, reason).Audit(VenueActions.Decide, row.Node, row.Venue)
             .Then(await Tell(row, asked.Approve ? ActivityNews.VenueApproved : ActivityNews.VenueDeclined, await venues.TimesOf(id), reason, now)));
 
@@ -77,8 +77,8 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
             return Rulebook.NotFound;
         }
 
-        return ActivityRules.Text(asked.Reason, needed: !row.IsOurs(by)) is not { } reason ? Rulebook.ActivityReason
-            : await Release(row, it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()), by, reason, now) is not { } changes ? Rulebook.VenueOver
+        return ActivityRules.Text(asked.Reason, needed: !row.IsOurs(by)) is not { } reason ? ActivityRefusals.Reason
+            : await Release(row, it => it.From > now && it.From.Ms() == (asked.From ?? it.From.Ms()), by, reason, now) is not { } changes ? VenueRefusals.Over
             : row.IsOurs(by) ? changes : changes.Audit(VenueActions.Cancel, row.Node, row.Venue);
     });
 
@@ -148,7 +148,7 @@ public sealed class VenueBookings(CommandRunner commands, HubDatabase database, 
 
         string[] listed = [.. lost.Select(it => it.Text(days.Calendar))];
         var isClosed = !lost.All(it => venue.IsOpenFor(it, days));
-        var refusal = (isClosed ? Rulebook.VenueClosed : Rulebook.VenueTaken).And($"有冲突的时段：{string.Join('、', listed)}。", $"In conflict: {string.Join(", ", listed)}.");
+        var refusal = (isClosed ? VenueRefusals.Closed : VenueRefusals.Taken).And($"有冲突的时段：{string.Join('、', listed)}。", $"In conflict: {string.Join(", ", listed)}.");
         var others = isClosed ? await Taken($"venue <> {venue.Id}") : null;
         return others is not null && await venues.Nearest(venue, other => times.All(it => other.IsOpenFor(it, days) && !others[other.Id].Any(it.Overlaps))) is { } near
             ? refusal.And($"最近的可用场地是{near.Name}，相距 {near.Metres} 米。", $"The nearest one that is free then is {near.Name}, {near.Metres} m away.") : refusal;

@@ -30,15 +30,15 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
     {
         var id = NewId();
         return Task.FromResult(!Hosts.ActsFor(by, asked.Node) ? Rulebook.NotFound
-            : Clean(asked.Plan) is not { } plan ? Rulebook.VenuePlan
+            : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
             : Insert(id, asked.Node!, plan).Answer(id).Audit(VenueActions.Save, asked.Node!, id).TellOpenPages(VenueRow.Notice, id));
     });
 
     /// <summary>Bookings that were made stay, also outside the new hours.</summary>
     public Task<Refusal?> Change(Actor by, string id, ChangeVenue asked) => commands.Run(by.Member, asked.RequestId, $"change {id} {asked.Version}", async _ =>
         await venues.Visible(by, id) is not { } row || !row.IsKeptBy(by) ? Rulebook.NotFound
-        : Clean(asked.Plan) is not { } plan ? Rulebook.VenuePlan
-        : asked.Version != row.Version ? Rulebook.VenueChanged
+        : Clean(asked.Plan) is not { } plan ? VenueRefusals.Plan
+        : asked.Version != row.Version ? VenueRefusals.Changed
         : Update(row, plan).Audit(VenueActions.Save, row.Node, id).TellOpenPages(VenueRow.Notice, id));
 
     /// <summary>Cancels what is booked for those days in the same commit. Other closures stay.</summary>
@@ -59,7 +59,7 @@ public sealed class VenueService(CommandRunner commands, VenueQueries venues, Ve
 
         if (first < today || last < first || (last ?? first) > today.AddYears(ClosedYearsMost) || ActivityRules.Line(asked.Reason) is not { } reason)
         {
-            return Rulebook.VenueClosure;
+            return VenueRefusals.Closure;
         }
 
         DateTimeOffset? until = last is { } day ? calendar.At(day.AddDays(1), TimeOnly.MinValue) : null;

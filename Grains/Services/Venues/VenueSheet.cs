@@ -30,7 +30,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
 
     /// <summary>What can be refused before the file is read.</summary>
     public static Refusal? Ask(Actor by, string node, CoordinateSystem? system) =>
-        !Hosts.ActsFor(by, node) ? Rulebook.NotFound : system is null ? Rulebook.VenueSystem : null;
+        !Hosts.ActsFor(by, node) ? Rulebook.NotFound : system is null ? VenueRefusals.System : null;
 
     /// <param name="system">Of all coordinates in the table.</param>
     /// <param name="write">False only checks the file, and answers whatever is wrong with it in the preview.</param>
@@ -60,7 +60,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
     private static Refusal Refuse(ProblemGroup[] problems)
     {
         var listed = string.Join(", ", problems.SelectMany(static it => it.Places).Select(static it => it.Line).Distinct().Order().Take(LinesNamed));
-        return new TableProblem(1, problems[0].Kind, problems[0].Zh, problems[0].En).Refusing(Rulebook.VenueFile)
+        return new TableProblem(1, problems[0].Kind, problems[0].Zh, problems[0].En).Refusing(VenueRefusals.File)
             .And($"请检查第 {listed} 行。", $"Lines to check: {listed}.");
     }
 
@@ -81,7 +81,7 @@ public sealed class VenueSheet(CommandRunner commands, VenueQueries venues) : IF
 
             if (plan is null || !names.Add(name))
             {
-                reading.Problems.Add(plan is null ? new TableProblem(line.Line, "venue", Rulebook.VenuePlan.Zh, Rulebook.VenuePlan.En)
+                reading.Problems.Add(plan is null ? new TableProblem(line.Line, "venue", VenueRefusals.Plan.Zh, VenueRefusals.Plan.En)
                     : new TableProblem(line.Line, "venue-twice", "这个名称前面已经出现过", "this name stands further up already").In(Name));
                 continue;
             }

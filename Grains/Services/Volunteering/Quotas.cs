@@ -51,9 +51,9 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
 
         var year = calendar.DateOf(now).Year;
         var first = QuotaOf(node.Path, await InForce(year)) is null ? year : year + 1;
-        return asked.Stints is < 0 or > StintsMost || ActivityRules.Line(asked.Source) is not { } source ? Rulebook.QuotaFigures
-            : asked.Year < first || asked.Year > year + 1 ? Rulebook.QuotaYear
-            : asked.Version != await database.First<long>($"select count(*) from volunteer_quota where node = {node.Id}") ? Rulebook.QuotaChanged
+        return asked.Stints is < 0 or > StintsMost || ActivityRules.Line(asked.Source) is not { } source ? StintRefusals.QuotaFigures
+            : asked.Year < first || asked.Year > year + 1 ? StintRefusals.QuotaYear
+            : asked.Version != await database.First<long>($"select count(*) from volunteer_quota where node = {node.Id}") ? StintRefusals.QuotaChanged
             : new Changes().Audit(VolunteeringActions.Quota, node.Id).Must($"""
                 insert into volunteer_quota (node, version, year, stints, source) values ({node.Id}, {asked.Version + 1}, {asked.Year}, {asked.Stints}, {source})
                 """);
@@ -61,9 +61,9 @@ public sealed class Quotas(CommandRunner commands, HubDatabase database, IOrgani
 
     public Task<Refusal?> Set(Actor by, SetStintPolicy asked) => commands.Run(by.Member, asked.RequestId, $"stint-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
-        : asked.Minutes is < MinutesLeast or > MinutesMost || ActivityRules.Line(asked.Source) is not { } source ? Rulebook.QuotaFigures
-        : asked.Year != calendar.DateOf(now).Year + 1 ? Rulebook.QuotaYear
-        : asked.Version != (await PolicyOf(int.MaxValue)).Version ? Rulebook.QuotaChanged
+        : asked.Minutes is < MinutesLeast or > MinutesMost || ActivityRules.Line(asked.Source) is not { } source ? StintRefusals.QuotaFigures
+        : asked.Year != calendar.DateOf(now).Year + 1 ? StintRefusals.QuotaYear
+        : asked.Version != (await PolicyOf(int.MaxValue)).Version ? StintRefusals.QuotaChanged
         : new Changes().Audit(VolunteeringActions.Policy, by.Offices.First(static it => Rights.IsRoot(it.Path)).Node)
             .Must($"insert into volunteer_policy (version, year, minutes, source) values ({asked.Version + 1}, {asked.Year}, {asked.Minutes}, {source})"));
 

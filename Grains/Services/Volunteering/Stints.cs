@@ -56,10 +56,10 @@ public sealed class Stints(
     {
         Sql waiting = $"select count(*) from stint where member = {by.Member} and state = {StintState.Reported}";
         var id = Ids.New("st-");
-        return Checked(asked.Facts, now) is not { } facts ? Rulebook.StintFacts
-            : !await hosts.Exist(asked.Host ?? "") ? Rulebook.StintHost
-            : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? Rulebook.StintTwice
-            : await database.First<long>(waiting) >= ReportedMost ? Rulebook.StintsOpen
+        return Checked(asked.Facts, now) is not { } facts ? StintRefusals.Facts
+            : !await hosts.Exist(asked.Host ?? "") ? StintRefusals.Host
+            : (await Entered([by.Member], asked.Host!, facts)).Count > 0 ? StintRefusals.Twice
+            : await database.First<long>(waiting) >= ReportedMost ? StintRefusals.StintsOpen
             : Insert(id, by.Member, asked.Host!, facts, null, now).Must($"update stint set at = at where id = {id} and ({waiting}) <= {ReportedMost}")
                 .TellDesk(asked.Host!);
     });
@@ -72,8 +72,8 @@ public sealed class Stints(
         }
 
         var (members, facts) = (asked.Members ?? [], Checked(asked.Facts, now));
-        var refusal = facts is null ? Rulebook.StintFacts : members.Contains(by.Member) ? Rulebook.StintOwn
-            : members.Length == 0 || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any() ? Rulebook.StintPeople : null;
+        var refusal = facts is null ? StintRefusals.Facts : members.Contains(by.Member) ? StintRefusals.Own
+            : members.Length == 0 || members.Except(roster.People.Where(static it => it.Placed).Select(static it => it.Member)).Any() ? StintRefusals.People : null;
         if (refusal is not null)
         {
             return refusal;
@@ -89,9 +89,9 @@ public sealed class Stints(
 
     public Task<Refusal?> Decide(Actor by, string id, DecideStint asked) => commands.Run(by.Member, asked.RequestId, $"decide {id} {asked.Confirm}", async now =>
         await stints.One(id) is not { } stint || !Hosts.ActsFor(by, stint.Host) ? Rulebook.NotFound
-        : stint.Member == by.Member ? Rulebook.StintOwn
-        : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed) ? Rulebook.StintDecided
-        : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? Rulebook.ActivityReason
+        : stint.Member == by.Member ? StintRefusals.Own
+        : stint.State != StintState.Reported && (asked.Confirm || stint.State != StintState.Confirmed) ? StintRefusals.Decided
+        : ActivityRules.Text(asked.Reason, needed: !asked.Confirm) is not { } reason ? ActivityRefusals.Reason
         : Becomes(stint, asked.Confirm ? StintState.Confirmed : StintState.Refused)
             .Must($"update stint set answer = {reason}, decided_by = {by.Member}, decided_at = {now} where id = {id}")
             .Audit(asked.Confirm ? VolunteeringActions.Confirm : VolunteeringActions.Refuse, stint.Host, id)
@@ -99,7 +99,7 @@ public sealed class Stints(
 
     public Task<Refusal?> Withdraw(Actor by, string id, ActivityRequest asked) => commands.Run(by.Member, asked.RequestId, $"withdraw {id}", async _ =>
         await stints.One(id) is not { } stint || stint.Member != by.Member ? Rulebook.NotFound
-        : stint.State != StintState.Reported ? Rulebook.StintDecided
+        : stint.State != StintState.Reported ? StintRefusals.Decided
         : Becomes(stint, StintState.Withdrawn));
 
     /// <param name="confirmedBy">Null for one that waits for its host.</param>

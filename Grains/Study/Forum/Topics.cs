@@ -17,8 +17,8 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
         var opening = new Entry(Topic.Opening, EntryKind.Message, now, by.Member, by.Name, asked.RequestId, Text: text);
         Sql today = $"select count(*) from forum_topic where member = {by.Member} and at > {now.AddDays(-1)}";
         return !PlacesOf(by).Contains(asked.Node) ? Rulebook.NotFound
-            : title is null || text is null ? Rulebook.TopicText
-            : await database.First<long>(today) >= DailyMost ? Rulebook.TopicsToday
+            : title is null || text is null ? TopicRefusals.Text
+            : await database.First<long>(today) >= DailyMost ? TopicRefusals.TopicsToday
             : new Changes()
                 .Must($"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {asked.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {DailyMost}")
                 .Must($"insert into study_thread (id, head, fence, at) values ({id}, {opening.Seq}, 0, {now})")

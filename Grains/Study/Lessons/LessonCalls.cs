@@ -23,8 +23,8 @@ public sealed class LessonCalls(CommandRunner commands, HubDatabase database, Le
         var (node, topic) = (asked.Node ?? "", PlainText.Clean(asked.Topic));
         Sql open = $"select count(*) from lesson_call where node = {node} and last_day >= {Today}";
         return StudyRules.AskPublish(by, node) is not null ? Rulebook.NotFound
-            : PlainText.CodePoints(topic) is 0 or > StudyRules.TitleCodePoints || asked.LastDay is not { } day || day < Today || day > Today.AddYears(1) ? Rulebook.LessonCall
-            : await database.First<long>(open) >= OpenMost ? Rulebook.LessonCalls
+            : PlainText.CodePoints(topic) is 0 or > StudyRules.TitleCodePoints || asked.LastDay is not { } day || day < Today || day > Today.AddYears(1) ? LessonRefusals.Call
+            : await database.First<long>(open) >= OpenMost ? LessonRefusals.Calls
             : new Changes().Audit(LessonActions.Call, node)
                 .Must($"insert into lesson_call (id, node, topic, last_day) select {Ids.New("z-")}, {node}, {topic}, {day} where ({open}) < {OpenMost}");
     });

@@ -17,10 +17,10 @@ public sealed class LessonService(
         var script = asked.Item is null ? null : await scripts.Find(by, asked.Item);
         var caller = asked.Call is null ? null : await calls.CalledBy(by, asked.Call);
         var refusal = !LessonRules.IsId(id) || asked.Bytes <= 0 ? Rulebook.Invalid
-            : asked.Bytes > ResumableUploads.FileMost ? Rulebook.LessonSize
-            : PlainText.CodePoints(title) is 0 or > StudyRules.TitleCodePoints ? Rulebook.StudyTitle
-            : asked.Item is not null && script is not { Voiceable: true } ? Rulebook.LessonScript
-            : asked.Call is not null && caller is null ? Rulebook.LessonCallOver
+            : asked.Bytes > ResumableUploads.FileMost ? MediaRefusals.LessonSize
+            : PlainText.CodePoints(title) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
+            : asked.Item is not null && script is not { Voiceable: true } ? LessonRefusals.Script
+            : asked.Call is not null && caller is null ? LessonRefusals.CallOver
             : await lessons.Get(id) is not null ? Rulebook.Conflict
             : null;
         (refusal, var file) = refusal is null ? await Store(by.Member, id, asked.Bytes, scratch) : (refusal, null);
@@ -47,8 +47,8 @@ public sealed class LessonService(
     {
         var refusal = await commands.Run(by.Member, asked.RequestId, $"review {id} {asked.Node} {asked.Release}", async now =>
             await lessons.Find(by, id) is not { WithdrawnAt: null } lesson ? Rulebook.NotFound
-            : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? Rulebook.LessonReviewer
-            : lesson.IsBy(by.Member) ? Rulebook.LessonOwn
+            : (await lessons.Reviews(by, lesson)).All(it => it.Node != asked.Node) ? LessonRefusals.Reviewer
+            : lesson.IsBy(by.Member) ? LessonRefusals.Own
             : (await Decide(lesson, asked.Node!, asked.Release, now)).Tell(by.Member, LessonRules.Notice, id));
         await points.Settle();
         return refusal;
@@ -60,7 +60,7 @@ public sealed class LessonService(
         var why = PlainText.Clean(asked.Why);
         return await lessons.Find(by, id) is not { } lesson || !LessonRules.MayWithdraw(by, lesson) ? Rulebook.NotFound
             : lesson.WithdrawnAt is not null ? new Changes()
-            : PlainText.CodePoints(why) is 0 or > StudyRules.ReasonCodePoints ? Rulebook.StudyReason
+            : PlainText.CodePoints(why) is 0 or > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
             : (lesson.Member == by.Member ? new Changes() : new Changes().May(new Word(lesson.Member, Urgency.Soon, now).Line))
                 .Must($"update lesson set withdrawn_at = {now}, withdrawn_by = {by.Member}, withdrawn_why = {why} where id = {id} and withdrawn_at is null")
                 .Then(await Announce(id, lesson.Node))
@@ -108,9 +108,9 @@ public sealed class LessonService(
         file.SetLength(0);
         await uploads.Assemble(member, upload, file, default);
         Recording.RemoveLocation(file);
-        return file.Length != bytes ? (Rulebook.LessonIncomplete, null)
-            : Recording.Probe(file) is not { } recording ? (Rulebook.RecordingType, null)
-            : recording.Seconds > LessonRules.SecondsMost ? (Rulebook.LessonSize, null)
+        return file.Length != bytes ? (LessonRefusals.Incomplete, null)
+            : Recording.Probe(file) is not { } recording ? (MediaRefusals.RecordingType, null)
+            : recording.Seconds > LessonRules.SecondsMost ? (MediaRefusals.LessonSize, null)
             : (null, (await media.SaveAsync(
                 new NewMedia(member, null, MediaPurpose.Lesson, null, recording.ContentType, 0, 0) { Seconds = recording.Seconds, Most = ResumableUploads.FileMost }, file)).Id);
     }

@@ -48,7 +48,7 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
     public Task<Refusal?> ConfirmRemoved(Actor by, string id, OnPlatform asked) => Run(by, id, asked, StudyActions.PostRemoved, async (_, platform, now) =>
     {
         Sql listed = $"item = {id} and platform = {platform} and state = {PostState.RemoveByHand}";
-        return await database.First<long>($"select count(*) from study_post where {listed}") == 0 ? Rulebook.StudyStage
+        return await database.First<long>($"select count(*) from study_post where {listed}") == 0 ? StudyRefusals.Stage
             : new Changes().Must($"update study_post set state = {PostState.Removed}, note = null, next_at = null, changed_at = {now}, revision = revision + 1 where {listed}");
     });
 
@@ -70,8 +70,8 @@ public sealed class PlatformPosts(CommandRunner commands, HubDatabase database, 
     // The released text has to be open: a tick in the draft has not been reviewed.
     private async Task<Refusal?> AskPost(Actor by, WorkingItem item) => StudyRules.AskPublish(by, item.Node)
         ?? (item.WithdrawnAt is not null || await database.First<long>($"select count(*) from study_text where item = {item.Id} and version = {item.Version} and open = 1") == 0
-            ? Rulebook.StudyNotOpen
-            : port.IsOn ? null : Rulebook.StudyNoPlatforms);
+            ? StudyRefusals.NotOpen
+            : port.IsOn ? null : StudyRefusals.NoPlatforms);
 
     private Task<Refusal?> Run(Actor by, string id, OnPlatform asked, string action, Func<WorkingItem, Platform, DateTimeOffset, Task<Changes>> decide) =>
         commands.Run(by.Member, asked.RequestId, $"{action} {id} {asked.Platform}", async now =>

@@ -45,7 +45,7 @@ public static class QuizRules
     /// <summary>Whether these can be asked: each with at least two different options, the right one among them, and why it is right.</summary>
     public static Refusal? AskReady(IEnumerable<QuizQuestion> questions) => questions.All(static it =>
         it.Text.Length > 0 && it.Why.Length > 0 && it.Options.Length >= OptionsLeast && it.Right >= 0 && it.Right < it.Options.Length
-        && it.Options.All(static option => option.Length > 0) && it.Options.Distinct().Count() == it.Options.Length) ? null : Rulebook.StudyQuestion;
+        && it.Options.All(static option => option.Length > 0) && it.Options.Distinct().Count() == it.Options.Length) ? null : StudyRefusals.Question;
 
     public static string Write(QuizQuestion[] questions) => questions.Length == 0 ? "" : JsonSerializer.Serialize(questions);
 

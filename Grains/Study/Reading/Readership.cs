@@ -161,7 +161,7 @@ public sealed class Readership(
         var (topics, follows) = ((asked.Topics ?? []).Distinct().ToArray(), (asked.Follows ?? []).Distinct().ToArray());
         if (topics.Length > StudyRules.TopicsMost || follows.Length > StudyRules.FollowsMost)
         {
-            return Rulebook.StudyChoices;
+            return StudyRefusals.Choices;
         }
 
         var allowed = (await Choices(by)).Nodes.Select(static node => node.Id).ToHashSet();
@@ -187,10 +187,10 @@ public sealed class Readership(
         var reading = await Of(by, new OwnStudy([], [], []));
         return !StudyService.IsId(asked.Id) || text.Column is StudyColumn.News or StudyColumn.Links || !Enum.IsDefined(text.Column) ? Rulebook.Invalid
             : !reading.Nodes.Contains(asked.Node ?? "") || await organisation.Node(asked.Node!, default) is not { } node ? Rulebook.NotFound
-            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? Rulebook.StudyTitle
-            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? Rulebook.StudyText
+            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
+            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
             : StudyRules.AskReady(text, null) is { } lacks ? lacks
-            : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused }) >= StudyRules.ArticlesMost ? Rulebook.StudyArticles
+            : (await Articles(by.Member)).Count(static it => it is { Version: 0, Stage: not StudyStage.Refused }) >= StudyRules.ArticlesMost ? StudyRefusals.Articles
             : new Changes().Audit(StudyActions.Article, asked.Id!, node.Id).TellPage(node.Id, StudyService.Notice, asked.Id!).Must($"""
                 insert into study_item (id, node, col, stage, revision, title, body, author, source, link, reprint, open, topics, reason, edited_name, edited_at, member, member_name, due_at)
                 values ({asked.Id}, {node.Id}, {text.Column}, {StudyStage.Review}, 1, {title}, {body}, {by.Name}, {""}, {""}, 0, 0, {""}, {""}, {by.Name}, {now}, {by.Member}, {by.Name},

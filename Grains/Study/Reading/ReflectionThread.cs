@@ -45,7 +45,7 @@ internal sealed class ReflectionThread : ITalk
     {
         if (!RequestId.IsValid(post.ClientId))
         {
-            return new RoomAnswer(Rulebook.PostClientId);
+            return new RoomAnswer(PostRefusals.ClientId);
         }
 
         if (Posting.TryGetTaken(post.By.Member, post.ClientId, out var taken))
@@ -58,9 +58,9 @@ internal sealed class ReflectionThread : ITalk
         post = isTopic && post.ReplyTo is null ? post with { ReplyTo = Topic.Opening } : post;
         var text = PlainText.Clean(post.Text, lines: true);
         var refusal = post.Picture is not null || (post.Clip is not null && (isTopic || text.Length > 0)) ? Rulebook.Invalid
-            : post.Clip is { Kind: not ClipKind.Voice } ? Rulebook.PostClip
-            : text.Length == 0 && post.Clip is null ? Rulebook.PostEmpty
-            : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? Rulebook.CaseText
+            : post.Clip is { Kind: not ClipKind.Voice } ? PostRefusals.Clip
+            : text.Length == 0 && post.Clip is null ? PostRefusals.Empty
+            : isTopic && PlainText.CodePoints(text) > CaseFile.TextMost ? CaseRefusals.Text
             : !isTopic && PlainText.CodePoints(text) > RoomLimits.TextCodePoints ? Rulebook.PostTooLong
             : Posting.AskTarget(post.ReplyTo) ?? Posting.Spend(post.By.Member, slowSeconds: 0, officer, draft.At);
         if (refusal is not null)

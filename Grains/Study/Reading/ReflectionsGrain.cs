@@ -66,7 +66,7 @@ internal sealed partial class ReflectionsGrain(
 
         RoomAnswer Decide(RoomCommand command, ThreadDoor door) => command switch
         {
-            IOrder when !door.Officer => new RoomAnswer(Rulebook.OfficerOnly),
+            IOrder when !door.Officer => new RoomAnswer(RightRefusals.OfficerOnly),
             Post post => thread.Say(post, _article.Pairs, own[post.By.Member], door.Officer, draft),
             TakeBack back => thread.Moderation.TakeBack(back, draft),
             Flag flag => thread.Moderation.Flag(flag, draft),
@@ -75,7 +75,7 @@ internal sealed partial class ReflectionsGrain(
             Appeal appeal => thread.Moderation.Appeal(appeal, draft),
             EscalateAppeal escalate => thread.Moderation.Escalate(escalate, draft),
             DecideAppeal decide when thread.Moderation.Flags.AppealOf(decide.Seq) is { Escalated: true, Restored: null } && Rights.AskSuperior(decide.By, door.Path) is not null =>
-                new RoomAnswer(Rulebook.AppealAbove),
+                new RoomAnswer(ModerationRefusals.AppealAbove),
             DecideAppeal decide => thread.Moderation.Decide(decide, draft),
             _ => new RoomAnswer(Rulebook.Invalid),
         };

@@ -43,13 +43,13 @@ public static class StudyRules
 
     /// <summary>Whether somebody writes and publishes for a node: its own officers, and who leads a virtual branch.</summary>
     public static Refusal? AskPublish(Actor actor, string node) =>
-        actor.Memberships.Any(m => m.Node == node && m.Terms.HasFlag(MembershipTerms.Suspended)) ? Rulebook.VirtualSuspended
+        actor.Memberships.Any(m => m.Node == node && m.Terms.HasFlag(MembershipTerms.Suspended)) ? RightRefusals.VirtualSuspended
         : !node.StartsWith("l-", StringComparison.Ordinal) && actor.Offices.Any(o => o.Node == node && Publishers.Contains(o.Role)) ? null
-        : Rulebook.StudyPublisher;
+        : StudyRefusals.Publisher;
 
     /// <summary>Whether somebody reviews, signs and withdraws what a node publishes: its own officers and those above.</summary>
     public static Refusal? AskOversee(Actor actor, string path) =>
-        actor.Offices.Any(o => Publishers.Contains(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : Rulebook.StudyPublisher;
+        actor.Offices.Any(o => Publishers.Contains(o.Role) && path.StartsWith(o.Path, StringComparison.Ordinal)) ? null : StudyRefusals.Publisher;
 
     /// <summary>How many have to approve where nothing else was decided. Who leads a virtual branch has nobody beside them.</summary>
     public static int UsualReviewers(NodeKind kind) => kind == NodeKind.Virtual ? 0 : 1;
@@ -78,11 +78,11 @@ public static class StudyRules
     public static Refusal? AskReady(WorkingText text, string? titleBefore)
     {
         var length = PlainText.CodePoints(text.Body);
-        return text.Column == StudyColumn.News && length > NewsCodePoints ? Rulebook.StudyNews
-            : text.Column != StudyColumn.News && text.Title.Length == 0 ? Rulebook.StudyTitle
-            : length == 0 ? Rulebook.StudyText
-            : !Prose.LinksAreSafe(text.Body) || (text.Link.Length == 0 ? text.Column == StudyColumn.Links : !Prose.IsSafe(text.Link)) ? Rulebook.StudyLink
-            : text.Reprint && (text.Source.Length == 0 || text.Author.Length == 0 || (titleBefore ?? text.Title) != text.Title) ? Rulebook.StudySource
+        return text.Column == StudyColumn.News && length > NewsCodePoints ? StudyRefusals.News
+            : text.Column != StudyColumn.News && text.Title.Length == 0 ? StudyRefusals.Title
+            : length == 0 ? StudyRefusals.Text
+            : !Prose.LinksAreSafe(text.Body) || (text.Link.Length == 0 ? text.Column == StudyColumn.Links : !Prose.IsSafe(text.Link)) ? StudyRefusals.Link
+            : text.Reprint && (text.Source.Length == 0 || text.Author.Length == 0 || (titleBefore ?? text.Title) != text.Title) ? StudyRefusals.Source
             : null;
     }
 }

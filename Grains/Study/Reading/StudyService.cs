@@ -82,11 +82,11 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         var refusal = StudyRules.AskPublish(by, node) is { } wrong ? (item is null ? Rulebook.NotFound : wrong)
             : (!IsId(id) || asked.Column is not { } column || !Enum.IsDefined(column) || asked.Topics?.All(Enum.IsDefined) == false
                 || asked.PlanAt is { } plan && !Moments.Is(plan) ? Rulebook.Invalid
-            : questions is null ? Rulebook.StudyQuestion
-            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? Rulebook.StudyTitle
-            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? Rulebook.StudyText
+            : questions is null ? StudyRefusals.Question
+            : PlainText.CodePoints(title) > StudyRules.TitleCodePoints ? StudyRefusals.Title
+            : PlainText.CodePoints(body) > StudyRules.TextCodePoints ? StudyRefusals.Text
             : new[] { text.Author, text.Source, reason }.Any(static it => PlainText.CodePoints(it) > StudyRules.ReasonCodePoints) || text.Link.Length > 1_000 ? Rulebook.Invalid
-            : item is { IsClosed: true } ? Rulebook.StudyStage
+            : item is { IsClosed: true } ? StudyRefusals.Stage
             : asked.Studio is not null && (await Studio(asked.Studio))?.Node != node ? Rulebook.NotFound
             : null);
         if (refusal is not null)
@@ -97,7 +97,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         DateTimeOffset? planAt = asked.PlanAt is { } at ? DateTimeOffset.FromUnixTimeMilliseconds(at) : null;
         if ((item?.Revision ?? 0) != asked.Revision)
         {
-            return item is not null && item.Text == text && item.PlanAt == planAt && item.Tags == tags && item.Quiz == quiz ? (null, item.Revision) : (Rulebook.StudyOvertaken, 0);
+            return item is not null && item.Text == text && item.PlanAt == planAt && item.Tags == tags && item.Quiz == quiz ? (null, item.Revision) : (StudyRefusals.Overtaken, 0);
         }
 
         var now = clock.Now();
@@ -127,9 +127,9 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     /// <summary>Asks somebody else to release it.</summary>
     public Task<Refusal?> Submit(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, asked.Revision, async (item, now) =>
         StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
-        : item.Stage != StudyStage.Writing || item.IsClosed ? Rulebook.StudyStage
+        : item.Stage != StudyStage.Writing || item.IsClosed ? StudyRefusals.Stage
         : await AskReady(item) is { } lacks ? lacks
-        : item.HasAppeared(now) && item.Reason.Length == 0 ? Rulebook.StudyReason
+        : item.HasAppeared(now) && item.Reason.Length == 0 ? StudyRefusals.Reason
         : await Told(Change(item, StudyActions.Submit).Must($"update study_item set stage = {StudyStage.Review} where id = {id} and revision = {item.Revision} and stage = {item.Stage}"), item));
 
     /// <summary>Approves it; with the last approval that it needs it is released.</summary>
@@ -155,8 +155,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         var why = PlainText.Clean(asked.Why);
         var ends = item is { Member: not null, Version: 0 };
         return Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
-            : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? Rulebook.StudyStage
-            : !IsReason(why) ? Rulebook.StudyReason
+            : item.Stage != StudyStage.Review && !(ends && item.Stage == StudyStage.Writing) ? StudyRefusals.Stage
+            : !IsReason(why) ? StudyRefusals.Reason
             : TellAuthor(Change(item, StudyActions.Return), item).Must($"""
                 update study_item set stage = {(ends ? StudyStage.Refused : StudyStage.Writing)}, answer = {why}, edited_at = {now} where id = {id} and revision = {item.Revision} and stage = {item.Stage}
                 """));
@@ -168,8 +168,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         var why = PlainText.Clean(asked.Why);
         return Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
             : item.WithdrawnAt is not null ? new Changes()
-            : item.Version == 0 ? Rulebook.StudyStage
-            : !IsReason(why) ? Rulebook.StudyReason
+            : item.Version == 0 ? StudyRefusals.Stage
+            : !IsReason(why) ? StudyRefusals.Reason
             : Seen(TellAuthor(Change(item, StudyActions.Withdraw), item)
                 .Must($"update study_item set withdrawn_at = {now}, withdrawn_why = {why}, version = version + 1 where id = {id} and withdrawn_at is null")
                 .Must(EmptyText(id, now))
@@ -183,19 +183,19 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
     {
         var why = PlainText.Clean(asked.Why);
         return StudyRules.AskPublish(by, item.Node) is { } refusal ? refusal
-            : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? Rulebook.StudyStage
-            : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? Rulebook.StudyUrgentReason
-            : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? Rulebook.StudyReason
-            : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost ? Rulebook.StudyUrgentFull
+            : item.Version > 0 || item.Stage is not (StudyStage.Writing or StudyStage.Review) ? StudyRefusals.Stage
+            : PlainText.CodePoints(why) < StudyRules.UrgentReasonLeast ? StudyRefusals.UrgentReason
+            : PlainText.CodePoints(why) > StudyRules.ReasonCodePoints ? StudyRefusals.Reason
+            : await database.First<long>(UrgentToday(item.Node, now)) >= StudyRules.UrgentMost ? StudyRefusals.UrgentFull
             : await Told(await Publish(item, by, now, why), item);
     });
 
     /// <summary>A second officer stands for an emergency.</summary>
     public Task<Refusal?> Sign(Actor by, string id, StepItem asked) => Step(by, id, asked.RequestId, null, (item, now) =>
         Task.FromResult(StudyRules.AskOversee(by, item.Path) is { } refusal ? refusal
-            : item.UrgentAt is null ? Rulebook.StudyStage
+            : item.UrgentAt is null ? StudyRefusals.Stage
             : item.SignedAt is not null ? new Changes()
-            : item.UrgentBy == by.Member ? Rulebook.StudyOwn
+            : item.UrgentBy == by.Member ? StudyRefusals.Own
             : Change(item, StudyActions.Sign).Must($"update study_item set signed_at = {now} where id = {id} and signed_at is null")));
 
     public Task<Refusal?> Take(Actor by, string node, TakeItem asked) => Do(by, asked.RequestId, $"take {asked.Item} {node}", async now =>
@@ -223,8 +223,8 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
             """), item.Id));
 
     public Task<Refusal?> Policy(Actor by, NodeRow node, SetReviewers asked) => Do(by, asked.RequestId, $"policy {node.Id} {asked.Reviewers}", _ => Task.FromResult(
-        !by.Offices.Any(o => o.Role is Role.Secretary or Role.Deputy && node.Path.StartsWith(o.Path, StringComparison.Ordinal)) ? Rulebook.StudyPublisher
-        : asked.Reviewers is < 0 or > StudyRules.ReviewersMost || (asked.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind)) ? Rulebook.StudyPolicy
+        !by.Offices.Any(o => o.Role is Role.Secretary or Role.Deputy && node.Path.StartsWith(o.Path, StringComparison.Ordinal)) ? StudyRefusals.Publisher
+        : asked.Reviewers is < 0 or > StudyRules.ReviewersMost || (asked.Reviewers == 0 && !StudyRules.MayGoWithout(node.Kind)) ? StudyRefusals.Policy
         : new Changes().Audit(StudyActions.Policy, node.Id, $"{asked.Reviewers}").TellPage(node.Id, Notice, node.Id).Must($"""
             insert into study_policy (node, reviewers) values ({node.Id}, {asked.Reviewers}) on conflict (node) do update set reviewers = excluded.reviewers
             """)));
@@ -234,7 +234,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         var (name, about) = (PlainText.Clean(asked.Name), PlainText.Clean(asked.About, lines: true));
         return StudyRules.AskPublish(by, node) is { } refusal ? refusal
             : !IsId(asked.Id) || PlainText.CodePoints(about) > StudyRules.NewsCodePoints ? Rulebook.Invalid
-            : PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? Rulebook.StudyTitle
+            : PlainText.CodePoints(name) is 0 or > StudyRules.TitleCodePoints ? StudyRefusals.Title
             : await Studio(asked.Id!) is not null ? Rulebook.Conflict
             : new Changes().Audit(StudyActions.Studio, node).Must($"insert into study_studio (id, node, name, about, at) values ({asked.Id}, {node}, {name}, {about}, {now})");
     });
@@ -245,7 +245,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     /// <summary>Null if the officer may change the item's working text.</summary>
     public async Task<Refusal?> AskEdit(Actor by, string id, CancellationToken cancellation = default) =>
-        await Open(by, id, cancellation) is not { } item ? Rulebook.NotFound : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? Rulebook.StudyStage : null);
+        await Open(by, id, cancellation) is not { } item ? Rulebook.NotFound : StudyRules.AskPublish(by, item.Node) ?? (item.IsClosed ? StudyRefusals.Stage : null);
 
     /// <summary>Everything of a node that belongs to the week: planned, waiting, shown, withdrawn; and what has no day yet.</summary>
     public Task<IReadOnlyList<WorkingItem>> Week(string node, DateOnly monday, CancellationToken cancellation = default)
@@ -350,7 +350,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
         Actor by, string id, string? request, long? revision, Func<WorkingItem, DateTimeOffset, Task<Changes>> decide, [System.Runtime.CompilerServices.CallerMemberName] string step = "") =>
         Do(by, request, $"{id}/{step}", async now =>
             await Open(by, id) is not { } item ? Rulebook.NotFound
-            : revision is { } seen && seen != item.Revision ? Rulebook.StudyOvertaken
+            : revision is { } seen && seen != item.Revision ? StudyRefusals.Overtaken
             : await decide(item, now));
 
     private async Task<int> Reviewers(string node, NodeKind kind, CancellationToken cancellation) =>
@@ -365,14 +365,14 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
                 (select count(*) from study_review where item = {item.Id} and revision = {item.Revision} and member = {by.Member}) as did
             """);
         return (StudyRules.AskOversee(by, item.Path)
-            ?? (item.IsClosed || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing)) ? Rulebook.StudyStage
-            : needed > 0 && (wrote > 0 || item.Member == by.Member) ? Rulebook.StudyOwn
-            : did > 0 && approved < needed ? Rulebook.StudyStage
+            ?? (item.IsClosed || (item.Stage != StudyStage.Review && !(needed == 0 && item.Stage == StudyStage.Writing)) ? StudyRefusals.Stage
+            : needed > 0 && (wrote > 0 || item.Member == by.Member) ? StudyRefusals.Own
+            : did > 0 && approved < needed ? StudyRefusals.Stage
             : null), approved + 1 >= needed);
     }
 
     private async Task<Refusal?> AskReady(WorkingItem item) =>
-        StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions) ?? (await OwnsPictures(item) ? null : Rulebook.StudyPicture);
+        StudyRules.AskReady(item.Text, await TitleOf(item)) ?? QuizRules.AskReady(item.Questions) ?? (await OwnsPictures(item) ? null : StudyRefusals.Picture);
 
     private async Task<bool> OwnsPictures(WorkingItem item)
     {
@@ -396,7 +396,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
         if (item.HasAppeared(now) && item.Reason.Length == 0)
         {
-            return Rulebook.StudyReason;
+            return StudyRefusals.Reason;
         }
 
         if (urgent is null && item.UrgentAt is null && await Full(item.Node, item.Id, item.Column, at) is { } full)
@@ -457,7 +457,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
 
     private async Task<Refusal?> Full(string node, string item, StudyColumn column, DateTimeOffset at) =>
         await database.First<long>($"select case when {Room(node, item, column, at)} then 1 else 0 end") > 0 ? null
-        : column == StudyColumn.News ? Rulebook.StudyNewsFull : Rulebook.StudyFull;
+        : column == StudyColumn.News ? StudyRefusals.NewsFull : StudyRefusals.Full;
 
     /// <summary>Whether the column has room for the item. The node's own emergencies do not count, nor does what was withdrawn.</summary>
     private Sql Room(string node, string item, StudyColumn column, DateTimeOffset at)

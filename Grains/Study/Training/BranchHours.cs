@@ -59,7 +59,7 @@ public sealed class BranchHours(CommandRunner commands, HubDatabase database, Ho
 
         if (asked.Members is not { Length: > 0 } members || members.Except(await database.Query<string>(Members(node))).Any())
         {
-            return Rulebook.TrainingMembers;
+            return TrainingRefusals.Members;
         }
 
         var offered = await Offers(node, [id]);
@@ -70,7 +70,7 @@ public sealed class BranchHours(CommandRunner commands, HubDatabase database, Ho
     // The ground is health data, so it stays out of the audit.
     public Task<Refusal?> Exempt(Actor by, string node, ExemptMember asked) => commands.Run(by.Member, asked.RequestId, $"exempt {asked.Member}", async now =>
         !TrainingRights.HasPostAt(by, node) || await database.First<string>($"{Members(node)} and m.id = {asked.Member ?? ""}") is not { } member ? Rulebook.NotFound
-        : member == by.Member ? Rulebook.TrainingOwn
+        : member == by.Member ? TrainingRefusals.Own
         : new Changes().Audit(TrainingActions.Exempt, member).Tell(member, TrainingNotices.Changed, node).Must($"""
             insert into training_exemption (member, year, ground, at) values ({member}, {calendar.DateOf(now).Year}, {asked.Ground}, {now})
             on conflict (member, year) do update set ground = excluded.ground, at = excluded.at

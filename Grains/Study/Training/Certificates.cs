@@ -30,9 +30,9 @@ public sealed class Certificates(CommandRunner commands, HubDatabase database, C
 
     public Task<Refusal?> Revoke(Actor by, string id, RevokeCertificate asked) => commands.Run(by.Member, asked.RequestId, $"revoke {id} {asked.Member}", async now =>
         await store.Organised(by, id) is null ? Rulebook.NotFound
-        : PlainText.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
+        : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
         : await Query($"t.class = {id} and t.member = {asked.Member ?? ""}") is not [var certificate] ? Rulebook.NotFound
-        : certificate.State == CertificateState.Revoked ? Rulebook.TrainingVersion
+        : certificate.State == CertificateState.Revoked ? TrainingRefusals.Version
         : TrainingNotices.Send(TrainingNoticeKind.Revoked, id, certificate.Member, now)
             .Must($"update training_certificate set revoked_at = {now}, revoke_reason = {reason}, remind_at = null where id = {certificate.Id} and revoked_at is null")
             .Audit(TrainingActions.Revoke, certificate.Member, id));

@@ -39,19 +39,19 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
 
     public Task<Refusal?> ByCode(Actor by, string id, CheckInByCode asked) => commands.Run(by.Member, asked.RequestId, $"check in {id}", async now =>
         await store.Visible(by, id) is not { } row ? Rulebook.NotFound
-        : await store.IsPlaced(id, by.Member) != true ? Rulebook.TrainingNoPlace
-        : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? Rulebook.TrainingCheckInTime
+        : await store.IsPlaced(id, by.Member) != true ? TrainingRefusals.NoPlace
+        : !row.IsOpen(now) || ClassRules.CurrentHalfDay(row.HalfDays, now) is not { } nth ? TrainingRefusals.CheckInTime
         : await CountTry(id, by.Member, nth) is { } refusal ? refusal
-        : !RollingCode.IsCode(row.Secret, asked.Code, now) ? Rulebook.TrainingCode
+        : !RollingCode.IsCode(row.Secret, asked.Code, now) ? TrainingRefusals.Code
         : await Add(row, by.Member, nth, null, now));
 
     /// <summary>Also works afterwards, for a list that was kept on paper.</summary>
     public Task<Refusal?> ByName(Actor by, string id, CheckInByName asked) =>
         commands.Run(by.Member, asked.RequestId, $"check in {id} {asked.Member} {asked.HalfDay} {asked.Present}", async now =>
             await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-            : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? Rulebook.TrainingNoPlace
-            : member == by.Member ? Rulebook.TrainingOwn
-            : row.State != ClassState.Open || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay || !ClassRules.CheckInHasOpened(halfDay, now) ? Rulebook.TrainingCheckInTime
+            : asked.Member is not { } member || await store.IsPlaced(id, member) != true ? TrainingRefusals.NoPlace
+            : member == by.Member ? TrainingRefusals.Own
+            : row.State != ClassState.Open || row.HalfDays.ElementAtOrDefault(asked.HalfDay) is not { } halfDay || !ClassRules.CheckInHasOpened(halfDay, now) ? TrainingRefusals.CheckInTime
             : asked.Present ? (await Add(row, member, asked.HalfDay, by.Member, now)).Audit(TrainingActions.CheckIn, member, id)
             : await Undo(id, member, asked.HalfDay));
 
@@ -60,7 +60,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
     {
         if (await database.First<long>($"select tries from training_code_try where member = {member} and class = {id} and nth = {nth}") >= MaxTries)
         {
-            return Rulebook.TrainingCodeTries;
+            return TrainingRefusals.CodeTries;
         }
 
         return await commands.Run(new Changes().Must($"""
@@ -79,7 +79,7 @@ public sealed class CheckIns(CommandRunner commands, HubDatabase database, Class
     private async Task<Changes> Undo(string id, string member, int nth)
     {
         Sql certificate = $"select id from training_certificate where class = {id} and member = {member} and revoked_at is null";
-        return await database.First<string>(certificate) is not null ? Rulebook.TrainingCertified : new Changes()
+        return await database.First<string>(certificate) is not null ? TrainingRefusals.Certified : new Changes()
             .Must($"{Enrolments.KeepsPlace(id, member)} and not exists ({certificate})")
             .May($"delete from training_check_in where class = {id} and member = {member} and nth = {nth}")
             .Audit(TrainingActions.UndoCheckIn, member, id)

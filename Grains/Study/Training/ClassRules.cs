@@ -45,20 +45,20 @@ public static class ClassRules
     /// <summary>Whether a cleaned plan can be stored as a draft.</summary>
     public static Refusal? AskDraft(ClassPlan plan, DateTimeOffset now) =>
         PlainText.Line(plan.Title, MaxTitle) is null || PlainText.CodePoints(plan.Curriculum) > MaxCurriculum
-            || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText) ? Rulebook.TrainingText
-        : plan.ExamMinutes is < 1 or > MaxExamMinutes ? Rulebook.TrainingQuestions
-        : plan.Online ? (plan.Hours is > 0 and <= MaxCourseHours && HourRules.IsWholeOrHalf(plan.Hours) ? null : Rulebook.TrainingCourse)
-        : plan.Places is < 1 or > MaxPlaces ? Rulebook.TrainingPlaces
+            || FiveFields(plan).Skip(1).Any(static it => PlainText.CodePoints(it) > MaxText) ? TrainingRefusals.Text
+        : plan.ExamMinutes is < 1 or > MaxExamMinutes ? TrainingRefusals.Questions
+        : plan.Online ? (plan.Hours is > 0 and <= MaxCourseHours && HourRules.IsWholeOrHalf(plan.Hours) ? null : TrainingRefusals.Course)
+        : plan.Places is < 1 or > MaxPlaces ? TrainingRefusals.Places
         : plan.HalfDays.Length > MaxHalfDays || !plan.HalfDays.All(it => IsHalfDay(it, now))
-            || plan.HalfDays.Zip(plan.HalfDays.Skip(1)).Any(static pair => pair.Second.StartsAt < pair.First.EndsAt) ? Rulebook.TrainingHalfDays
+            || plan.HalfDays.Zip(plan.HalfDays.Skip(1)).Any(static pair => pair.Second.StartsAt < pair.First.EndsAt) ? TrainingRefusals.HalfDays
         : null;
 
     /// <summary>Whether a draft is complete enough to open.</summary>
     public static Refusal? AskOpen(ClassPlan plan, QuizQuestion[] questions, DateTimeOffset now) =>
-        QuizRules.AskReady(questions) is not null ? Rulebook.TrainingQuestions
-        : plan.Online ? (plan.Curriculum.Length > 0 && questions.Length > 0 ? null : Rulebook.TrainingCourse)
-        : FiveFields(plan).Contains("") ? Rulebook.TrainingFiveFields
-        : plan.HalfDays.Length == 0 || plan.HalfDays[^1].EndsAt <= now.ToUnixTimeMilliseconds() ? Rulebook.TrainingHalfDays
+        QuizRules.AskReady(questions) is not null ? TrainingRefusals.Questions
+        : plan.Online ? (plan.Curriculum.Length > 0 && questions.Length > 0 ? null : TrainingRefusals.Course)
+        : FiveFields(plan).Contains("") ? TrainingRefusals.FiveFields
+        : plan.HalfDays.Length == 0 || plan.HalfDays[^1].EndsAt <= now.ToUnixTimeMilliseconds() ? TrainingRefusals.HalfDays
         : null;
 
     public static bool CheckInHasOpened(HalfDay halfDay, DateTimeOffset now) => halfDay.StartsAt <= (now + EarlyCheckIn).ToUnixTimeMilliseconds();

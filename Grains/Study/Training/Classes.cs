@@ -30,8 +30,8 @@ public sealed class Classes(
     /// <summary>A plan can change until someone checks in or starts the exam, because hours and certificates rest on it from then on.</summary>
     public Task<Refusal?> Save(Actor by, string id, SaveClass asked) => commands.Run(by.Member, asked.RequestId, $"save {id}", async now =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.IsEditable ? Rulebook.TrainingStarted
-        : asked.Version != row.Version ? Rulebook.TrainingVersion
+        : !row.IsEditable ? TrainingRefusals.Started
+        : asked.Version != row.Version ? TrainingRefusals.Version
         : asked.Plan?.Online != row.Online ? Rulebook.Invalid
         : await Validate(row.Node, asked with { Questions = asked.Questions ?? QuizRules.Read(row.Questions) }, now, async (plan, questions) =>
             row.State == ClassState.Open && ClassRules.AskOpen(plan, questions, now) is { } refusal ? refusal
@@ -45,12 +45,12 @@ public sealed class Classes(
     /// <summary>Puts the questions and their key on this organiser's desk. In return, they can no longer sit the exam.</summary>
     public Task<Refusal?> ShowKey(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"show key {id}", async _ =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : !row.IsEditable ? Rulebook.TrainingStarted
+        : !row.IsEditable ? TrainingRefusals.Started
         : row.Lock().May(AddExaminer(id, by.Member)));
 
     public Task<Refusal?> Open(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"open {id}", async now =>
         await store.Organised(by, id) is not { } row ? Rulebook.NotFound
-        : row.State != ClassState.Draft ? Rulebook.TrainingVersion
+        : row.State != ClassState.Draft ? TrainingRefusals.Version
         : ClassRules.AskOpen(row.Plan, QuizRules.Read(row.Questions), now) is { } refusal ? refusal
         : new Changes()
             .Must($"update training_class set state = {ClassState.Open}, version = version + 1 where id = {id} and version = {row.Version}")
@@ -62,9 +62,9 @@ public sealed class Classes(
         : row.State == ClassState.Draft ? row.Lock()
             .May($"delete from training_examiner where class = {id}")
             .May($"delete from training_half_day where class = {id}").Must($"delete from training_class where id = {id}").Audit(TrainingActions.Cancel, row.Node, id)
-        : row.State == ClassState.Cancelled ? Rulebook.TrainingClosed
-        : row.HasRecords && !row.Online ? Rulebook.TrainingStarted
-        : PlainText.Line(asked.Reason) is not { } reason ? Rulebook.TrainingReason
+        : row.State == ClassState.Cancelled ? TrainingRefusals.Closed
+        : row.HasRecords && !row.Online ? TrainingRefusals.Started
+        : PlainText.Line(asked.Reason) is not { } reason ? TrainingRefusals.Reason
         : new Changes()
             .Must($"""
                 update training_class set state = {ClassState.Cancelled}, cancel_reason = {reason}, version = version + 1
@@ -94,7 +94,7 @@ public sealed class Classes(
 
         var plan = ClassRules.Clean(asked.Plan);
         return ClassRules.AskDraft(plan, now) is { } refusal ? refusal
-            : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? Rulebook.TrainingQuestions
+            : ClassRules.Clean(asked.Questions ?? []) is not { } questions ? TrainingRefusals.Questions
             : plan.Base is not null && await database.First<string>($"select id from training_base where id = {plan.Base} and node in ({NodeLines.Of([node])})") is null ? Rulebook.NotFound
             : await save(plan, questions);
     }

@@ -13,7 +13,7 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
 {
     public Task<Refusal?> Enrol(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"enrol {id}", async now =>
         await store.Visible(by, id) is not { Online: false } row ? Rulebook.NotFound
-        : !row.IsOpen(now) ? Rulebook.TrainingClosed
+        : !row.IsOpen(now) ? TrainingRefusals.Closed
         : row.Lock().Tell(by.Member, TrainingNotices.Changed, id).Then(await notices.RefreshDesk(id)).May($"""
             insert into training_enrolment (class, member, nth, placed, at)
             values ({id}, {by.Member}, (select coalesce(max(nth), 0) + 1 from training_enrolment where class = {id}), case when {FreePlaces(id)} > 0 then 1 else 0 end, {now})
@@ -30,12 +30,12 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
 
     public Task<Refusal?> SetPlaces(Actor by, string id, SetClassPlaces asked) => commands.Run(by.Member, asked.RequestId, $"places {id} {asked.Places}", async now =>
         await store.Organised(by, id) is not { Online: false } row ? Rulebook.NotFound
-        : !row.IsOpen(now) ? Rulebook.TrainingClosed
-        : asked.Places is < 1 or > ClassRules.MaxPlaces ? Rulebook.TrainingPlaces
+        : !row.IsOpen(now) ? TrainingRefusals.Closed
+        : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
         : row.Lock().Audit(TrainingActions.Save, row.Node, id).Then(await Resize(id, asked.Places, now)));
 
     /// <summary>Nobody loses a place when a class shrinks.</summary>
-    internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) => await database.First<long>(TakenPlaces(id)) > places ? Rulebook.TrainingPlaces
+    internal async Task<Changes> Resize(string id, int places, DateTimeOffset now) => await database.First<long>(TakenPlaces(id)) > places ? TrainingRefusals.Places
         : new Changes().Must($"update training_class set places = {places} where id = {id} and ({TakenPlaces(id)}) <= {places}").Then(await MoveUp(id, now));
 
     /// <summary>Guards a change that only someone with a place may make.</summary>
@@ -44,9 +44,9 @@ public sealed class Enrolments(CommandRunner commands, HubDatabase database, Cla
     private async Task<Changes> Drop(ClassRow row, string member, DateTimeOffset now)
     {
         Sql checkIns = $"select count(*) from training_check_in where class = {row.Id} and member = {member}";
-        return await store.IsPlaced(row.Id, member) is null ? Rulebook.TrainingNoPlace
-            : !row.IsOpen(now) ? Rulebook.TrainingClosed
-            : await database.First<long>(checkIns) > 0 ? Rulebook.TrainingAttended
+        return await store.IsPlaced(row.Id, member) is null ? TrainingRefusals.NoPlace
+            : !row.IsOpen(now) ? TrainingRefusals.Closed
+            : await database.First<long>(checkIns) > 0 ? TrainingRefusals.Attended
             : row.Lock()
                 .Must($"delete from training_enrolment where class = {row.Id} and member = {member} and ({checkIns}) = 0")
                 .May($"delete from training_notice where member = {member} and subject = {row.Id} and kind = {TrainingNoticeKind.Placed}")

@@ -48,7 +48,7 @@ public sealed class Exams(
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerExam asked) => commands.Run(by.Member, asked.RequestId, $"answer {id} {asked.Question} {asked.Choice}", async now =>
         await Attempts(id, by.Member) is not [.., var attempt] ? Rulebook.NotFound
-        : attempt.Score is not null || attempt.EndsAt <= now ? Rulebook.TrainingHandedIn
+        : attempt.Score is not null || attempt.EndsAt <= now ? TrainingRefusals.HandedIn
         : (await Questions(id)).ElementAtOrDefault(asked.Question)?.Options.ElementAtOrDefault(asked.Choice) is null ? Rulebook.Invalid
         // Replaces one character in place, so answers that arrive together don't overwrite each other.
         : new Changes().Must($"""
@@ -86,12 +86,12 @@ public sealed class Exams(
     }
 
     private async Task<Refusal?> AskStart(ClassRow row, string member, IReadOnlyList<AttemptRow> attempts, DateTimeOffset now) =>
-        attempts is [.., { Passed: true }] ? Rulebook.TrainingPassed
-        : row.State != ClassState.Open ? Rulebook.TrainingClosed
-        : await store.IsExaminer(row.Id, member) ? Rulebook.TrainingExaminer
-        : !row.Online && await store.IsPlaced(row.Id, member) != true ? Rulebook.TrainingNoPlace
-        : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || IsOver(row, now)) ? Rulebook.TrainingExamTime
-        : AttemptsLeft(row, attempts, now) <= 0 ? Rulebook.TrainingAttempts
+        attempts is [.., { Passed: true }] ? TrainingRefusals.Passed
+        : row.State != ClassState.Open ? TrainingRefusals.Closed
+        : await store.IsExaminer(row.Id, member) ? TrainingRefusals.Examiner
+        : !row.Online && await store.IsPlaced(row.Id, member) != true ? TrainingRefusals.NoPlace
+        : !row.Online && (now.Ms() < row.HalfDays[^1].StartsAt || IsOver(row, now)) ? TrainingRefusals.ExamTime
+        : AttemptsLeft(row, attempts, now) <= 0 ? TrainingRefusals.Attempts
         : null;
 
     private bool IsOver(ClassRow row, DateTimeOffset at) => row.EndsAt < calendar.FirstMoment(at, OpenDaysAfterClass);

@@ -74,15 +74,15 @@ public sealed class TrainingBases(
     {
         var visit = Ids.New("tv-");
         return await Find(by, id) is not { CanManage: true } row ? Rulebook.NotFound
-            : asked.StartsAt <= now.Ms() || !ClassRules.IsPlausible(asked.StartsAt, now) || !row.Hosts.Split('\n').Contains(asked.Host) ? Rulebook.TrainingVisit
-            : asked.Places is < 1 or > ClassRules.MaxPlaces ? Rulebook.TrainingPlaces
+            : asked.StartsAt <= now.Ms() || !ClassRules.IsPlausible(asked.StartsAt, now) || !row.Hosts.Split('\n').Contains(asked.Host) ? TrainingRefusals.Visit
+            : asked.Places is < 1 or > ClassRules.MaxPlaces ? TrainingRefusals.Places
             : new Changes().Audit(TrainingActions.Base, row.Node, id).Answer(visit)
                 .Must($"insert into training_visit (id, base, starts_at, host, places) values ({visit}, {id}, {asked.StartsAt}, {asked.Host}, {asked.Places})");
     });
 
     public Task<Refusal?> CancelVisit(Actor by, string id, TrainingRequest asked) => commands.Run(by.Member, asked.RequestId, $"cancel {id}", async now =>
         await FindVisit(id) is not { } visit || await Find(by, visit.Base) is not { CanManage: true } row ? Rulebook.NotFound
-        : visit.StartsAt <= now ? Rulebook.TrainingClosed
+        : visit.StartsAt <= now ? TrainingRefusals.Closed
         : new Changes()
             .Must($"update training_visit set cancelled_at = {now} where id = {id} and cancelled_at is null")
             .Audit(TrainingActions.Base, row.Node, visit.Base)
@@ -93,8 +93,8 @@ public sealed class TrainingBases(
         Sql others = $"select cast(coalesce(sum(people), 0) as bigint) from training_booking where visit = {id} and member <> {by.Member}";
         return await FindVisit(id) is not { } visit || await Find(by, visit.Base) is null ? Rulebook.NotFound
             : asked.People < 0 ? Rulebook.Invalid
-            : visit.StartsAt <= now ? Rulebook.TrainingClosed
-            : await database.First<long>(others) + asked.People > visit.Places ? Rulebook.TrainingVisitFull
+            : visit.StartsAt <= now ? TrainingRefusals.Closed
+            : await database.First<long>(others) + asked.People > visit.Places ? TrainingRefusals.VisitFull
             : new Changes()
                 .Must($"update training_visit set places = places where id = {id} and cancelled_at is null and ({others}) + {asked.People} <= places")
                 .May($"delete from training_booking where visit = {id} and member = {by.Member}")
@@ -106,7 +106,7 @@ public sealed class TrainingBases(
         var about = PlainText.Clean(asked.About, lines: true);
         var hosts = (asked.Hosts ?? []).Select(static it => PlainText.Line(it, ClassRules.MaxTitle)).Distinct().ToList();
         return PlainText.Line(asked.Name, ClassRules.MaxTitle) is not { } name || PlainText.Line(asked.Address) is not { } address
-            || PlainText.CodePoints(about) > ClassRules.MaxText || hosts.Count is 0 or > MaxHosts || hosts.Contains(null) ? Rulebook.TrainingBase
+            || PlainText.CodePoints(about) > ClassRules.MaxText || hosts.Count is 0 or > MaxHosts || hosts.Contains(null) ? TrainingRefusals.Base
             : new Changes().Audit(TrainingActions.Base, node, id).Answer(id).Must($"""
                 insert into training_base (id, node, name, address, about, hosts) values ({id}, {node}, {name}, {address}, {about}, {string.Join('\n', hosts)})
                 on conflict (id) do update set name = excluded.name, address = excluded.address, about = excluded.about, hosts = excluded.hosts

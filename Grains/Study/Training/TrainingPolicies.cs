@@ -29,8 +29,8 @@ public sealed class TrainingPolicies(CommandRunner commands, HubDatabase databas
     public Task<Refusal?> Set(Actor by, SetTrainingPolicy asked) => commands.Run(by.Member, asked.RequestId, $"training-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
         : PlainText.Line(asked.Reason) is not { } reason || PlainText.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours || asked.CertificateYears is < 1 or > MaxYears || asked.Since < calendar.DateOf(now) ? Rulebook.TrainingPolicy
-        : asked.Version != (await Latest()).Version ? Rulebook.TrainingVersion
+        : asked.OfficerHours is < HourRules.MemberTarget or > MaxHours || asked.CertificateYears is < 1 or > MaxYears || asked.Since < calendar.DateOf(now) ? TrainingRefusals.Policy
+        : asked.Version != (await Latest()).Version ? TrainingRefusals.Version
         : new Changes().Audit(TrainingActions.Policy, "training-policy", $"version {asked.Version + 1}").Must($"""
             insert into training_policy (version, officer_hours, certificate_years, reason, source, since)
             values ({asked.Version + 1}, {asked.OfficerHours}, {asked.CertificateYears}, {reason}, {source}, {asked.Since})

@@ -36,26 +36,26 @@ public sealed class UnseenService(
         }
 
         var line = await queries.One(member, now);
-        return member == by.Member ? Rulebook.DutySelf
+        return member == by.Member ? DutyRefusals.Self
             : asked.Answer is not (UnseenAnswer.Contacted or UnseenAnswer.Leave or UnseenAnswer.Searching) ? Rulebook.Invalid
-            : asked.Answer == UnseenAnswer.Leave && !(asked.Until >= today && asked.Until <= today.AddYears(LeaveYearsMost)) ? Rulebook.UnseenLeave
-            : line is { QuietUntil: not null } && line.Answer == asked.Answer ? Rulebook.UnseenAnswered
-            : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member) ? Rulebook.UnseenOver
+            : asked.Answer == UnseenAnswer.Leave && !(asked.Until >= today && asked.Until <= today.AddYears(LeaveYearsMost)) ? UnseenRefusals.Leave
+            : line is { QuietUntil: not null } && line.Answer == asked.Answer ? UnseenRefusals.Answered
+            : line is null && (await queries.Absent([branch], now)).All(it => it.Member != member) ? UnseenRefusals.Over
             : (await Record(by, member, branch, asked.Answer.Value, now, asked.Answer == UnseenAnswer.Leave ? calendar.At(asked.Until!.Value, TimeOnly.MaxValue).WholeMilliseconds() : now + Quiet))
                 .Audit(UnseenActions.Answer, member, $"{asked.Answer}");
     });
 
     /// <summary>联系我. It wakes a line that was quiet; asking again adds nothing.</summary>
     public Task<Refusal?> AskContact(Actor by, AskContact asked) => commands.Run(by.Member, asked.RequestId, "contact me", async now =>
-        await queries.One(by.Member, now) is not { } line ? Rulebook.UnseenOver
+        await queries.One(by.Member, now) is not { } line ? UnseenRefusals.Over
         : line.Answer == UnseenAnswer.ContactMe ? new Changes()
         : await Record(by, by.Member, line.Node, UnseenAnswer.ContactMe, now, now));
 
     /// <summary>Drafts the member's transfer, which they send off or withdraw.</summary>
     public async Task<Refusal?> Move(Actor by, string member, BeginTransfer asked) =>
         await Find(by, member) is not var (person, branch) ? Rulebook.NotFound
-        : member == by.Member ? Rulebook.DutySelf
-        : await queries.One(member, clock.Now()) is null ? Rulebook.UnseenOver
+        : member == by.Member ? DutyRefusals.Self
+        : await queries.One(member, clock.Now()) is null ? UnseenRefusals.Over
         : await transfers.Draft(by, person, asked) ?? await commands.Run(Changed(member, branch), by.Member);
 
     /// <summary>The last version, which may not apply yet.</summary>
@@ -65,9 +65,9 @@ public sealed class UnseenService(
     public Task<Refusal?> Set(Actor by, NodeRow branch, SetSeenPolicy asked) => commands.Run(by.Member, asked.RequestId, $"seen-policy {branch.Id} {asked.Version}", async now =>
     {
         var source = PlainText.Clean(asked.Source);
-        return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch) ? Rulebook.SeenPolicyOwn
-            : PlainText.CodePoints(source) is 0 or > SourceMost ? Rulebook.DutyPolicySource
-            : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? Rulebook.DutyPolicyVersion
+        return !Rights.LeadsDesk(by, branch.Id) || branch.Kind is not (NodeKind.Branch or NodeKind.JointBranch) ? UnseenRefusals.SeenPolicyOwn
+            : PlainText.CodePoints(source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+            : asked.Version != ((await Policy(branch.Id))?.Version ?? 0) ? DutyRefusals.PolicyVersion
             : new Changes().Audit(UnseenActions.Policy, branch.Id, $"version {asked.Version + 1}").Must($"""
                 insert into seen_policy (node, version, declines, source, since)
                 values ({branch.Id}, {asked.Version + 1}, {asked.Declines}, {source}, {Period.Of(Cycle.Month, calendar.DateOf(now)).Ends(calendar)})

@@ -33,12 +33,12 @@ public sealed class AssessmentService(CommandRunner commands, HubDatabase databa
         Sql confirmed = $"select count(*) from assessment where node = {id} and period = {period.Id} and {sector} = ''";
         var fact = Oversight.Text(asked.Fact);
         var refusal = await AskJudge(by, node, sector, scheme)
-            ?? (period.Id != asked.Period || !queries.IsOpen(period) ? Rulebook.AssessmentPeriod
+            ?? (period.Id != asked.Period || !queries.IsOpen(period) ? AssessmentRefusals.Period
             : !scheme.Criteria.Any(it => it.Name == asked.Criterion && it.Figures.Length == 0) ? Rulebook.Invalid
-            : asked.Score is not (>= 0 and <= ScoreMost) ? Rulebook.JudgementScore
-            : fact is null ? Rulebook.AssessmentText
-            : await database.First<long>(confirmed) > 0 ? Rulebook.AssessmentConfirmed
-            : await database.First<long>($"select version from assessment_judgement where {key}") != asked.Version ? Rulebook.AssessmentSecond
+            : asked.Score is not (>= 0 and <= ScoreMost) ? AssessmentRefusals.JudgementScore
+            : fact is null ? AssessmentRefusals.Text
+            : await database.First<long>(confirmed) > 0 ? AssessmentRefusals.Confirmed
+            : await database.First<long>($"select version from assessment_judgement where {key}") != asked.Version ? AssessmentRefusals.Second
             : null);
         return refusal is not null ? refusal : Oversight.Tell([id], by.Member).Audit(AssessmentActions.Judge, id, period.Id).Must($"""
             insert into assessment_judgement (node, period, sector, criterion, version, score, fact, judged_by, at)
@@ -53,7 +53,7 @@ public sealed class AssessmentService(CommandRunner commands, HubDatabase databa
     {
         var period = schemes.Running.Previous;
         var node = await oversight.Open(by, id);
-        if ((node is null ? Rulebook.NotFound : Rights.AskPersonnel(by, node.Path) ?? (asked.Period == period.Id ? null : Rulebook.AssessmentPeriod)) is { } refusal)
+        if ((node is null ? Rulebook.NotFound : Rights.AskPersonnel(by, node.Path) ?? (asked.Period == period.Id ? null : AssessmentRefusals.Period)) is { } refusal)
         {
             return refusal;
         }
@@ -61,7 +61,7 @@ public sealed class AssessmentService(CommandRunner commands, HubDatabase databa
         AssessedRow[] rows = [.. (await queries.Rows(id, period)).Where(it => it.Id != id && it.Body is null)];
         if (rows.Length == 0)
         {
-            return Rulebook.AssessmentConfirmed;
+            return AssessmentRefusals.Confirmed;
         }
 
         var changes = Oversight.Tell([.. rows.Select(static it => it.Id)], by.Member).Audit(AssessmentActions.Confirm, id, $"{period.Id} {rows.Length}");
@@ -98,7 +98,7 @@ public sealed class AssessmentService(CommandRunner commands, HubDatabase databa
     private async Task<Refusal?> AskJudge(Actor by, NodeRow node, string sector, Scheme scheme) =>
         (sector != Schemes.Territorial ? DeskScope.NodesOf(by).Contains(sector) && (await queries.Named(sector, scheme)).Any(it => it.Id == node.Id) ? null : Rulebook.NotFound
             : Oversight.Reads(by, node.Path) && Oversight.IsOrganisation(node) ? Rights.AskSuperior(by, node.Path) : Rulebook.NotFound)
-        ?? (by.Offices.Any(it => it.Node == node.Id) ? Rulebook.JudgementOwn : null);
+        ?? (by.Offices.Any(it => it.Node == node.Id) ? AssessmentRefusals.JudgementOwn : null);
 }
 
 /// <summary>The audit trail's names for what is done here. They are stored: never rename one.</summary>

@@ -94,14 +94,14 @@ public sealed class BranchAuditQueries(HubDatabase database, Oversight oversight
         """, cancellation));
 
     internal async Task<Refusal?> AskAuditor(Actor by, NodeRow node, string? member) =>
-        await database.First<long>($"select count(*) from member m where m.id = {member} and {WasInside(node.Path)}") > 0 ? Rulebook.AuditorInside
-        : await database.First<long>($"select count(*) {Officers(by, node)} and m.id = {member}") == 0 ? Rulebook.AuditorUnknown
+        await database.First<long>($"select count(*) from member m where m.id = {member} and {WasInside(node.Path)}") > 0 ? AssessmentRefusals.AuditorInside
+        : await database.First<long>($"select count(*) {Officers(by, node)} and m.id = {member}") == 0 ? AssessmentRefusals.AuditorUnknown
         : null;
 
     internal async Task<Refusal?> AskLoss(string node, DateTimeOffset now) => await database.First<long>($"""
         select count(*) from node n where n.id = {node} and {StarQueries.OfNode} > 1
             and not exists (select 1 from star l where l.node = n.id and l.finding is not null and l.period = {Period.Of(Cycle.HalfYear, calendar.DateOf(now)).Id})
-        """) == 0 ? Rulebook.StarLoss : null;
+        """) == 0 ? AssessmentRefusals.StarLoss : null;
 
     /// <summary>Null for somebody to whom it is not there.</summary>
     internal async Task<(BranchAudit Audit, AuditSides Sides)?> Open(Actor by, string id) =>

@@ -29,8 +29,8 @@ public sealed class BranchAuditService(
         }
 
         var refusal = Rights.AskSuperior(by, node.Path) ?? await audits.AskAuditor(by, node, asked.Auditor)
-            ?? (!(asked.Day >= audits.Earliest && asked.Day <= calendar.DateOf(now).AddMonths(AheadMonths)) ? Rulebook.AuditDay
-            : await database.First<long>($"select count(*) from branch_audit where node = {id} and reported_at is null and cancelled_at is null") > 0 ? Rulebook.AuditRunning
+            ?? (!(asked.Day >= audits.Earliest && asked.Day <= calendar.DateOf(now).AddMonths(AheadMonths)) ? AssessmentRefusals.AuditDay
+            : await database.First<long>($"select count(*) from branch_audit where node = {id} and reported_at is null and cancelled_at is null") > 0 ? AssessmentRefusals.AuditRunning
             : null);
         var audit = Ids.New("ba-");
         var told = await database.Query<string>($"select member from office where node = {id} and role in {Oversight.CommitteeRoles} and ended_at is null");
@@ -42,16 +42,16 @@ public sealed class BranchAuditService(
     });
 
     public Task<Refusal?> Replace(Actor by, string id, ReplaceAuditor asked) => Run(by, id, asked.RequestId, BranchAuditActions.Replace, async (audit, sides, _) =>
-        !BranchAuditQueries.IsAbove(sides) ? Rulebook.SuperiorOnly
-        : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node ? Rulebook.AuditOver
+        !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
+        : (!audit.IsRunning && audit.OpenFindings == 0) || await oversight.Node(audit.Node) is not { } node ? AssessmentRefusals.AuditOver
         : await audits.AskAuditor(by, node, asked.Auditor) is { } refusal ? refusal
         : new Changes().Must($"update branch_audit set auditor = {asked.Auditor} where id = {id}").Tell(asked.Auditor!, Oversight.Notice, audit.Node));
 
     public Task<Refusal?> Cancel(Actor by, string id, EndAudit asked) => Run(by, id, asked.RequestId, BranchAuditActions.Cancel, (audit, sides, now) => Task.FromResult(
-        !BranchAuditQueries.IsAbove(sides) ? Rulebook.SuperiorOnly
-        : !audit.IsRunning ? Rulebook.AuditOver
-        : audit.Findings > 0 ? Rulebook.AuditFindings
-        : Oversight.Text(asked.Text) is not { } why ? Rulebook.AssessmentText
+        !BranchAuditQueries.IsAbove(sides) ? RightRefusals.SuperiorOnly
+        : !audit.IsRunning ? AssessmentRefusals.AuditOver
+        : audit.Findings > 0 ? AssessmentRefusals.AuditFindings
+        : Oversight.Text(asked.Text) is not { } why ? AssessmentRefusals.Text
         : new Changes().Must($"update branch_audit set cancelled_at = {now}, summary = {why} where {Running(id)} and not exists (select 1 from finding where audit = {id})")));
 
     public Task<Refusal?> Report(Actor by, string id, EndAudit asked) => Run(by, id, asked.RequestId, BranchAuditActions.Report, (audit, sides, now) => Task.FromResult(
@@ -59,7 +59,7 @@ public sealed class BranchAuditService(
         : new Changes().Must($"update branch_audit set reported_at = {now}, summary = {Oversight.Text(asked.Text)} where {Running(id)}")));
 
     public Task<Refusal?> Raise(Actor by, string id, RaiseFinding asked) => Run(by, id, asked.RequestId, BranchAuditActions.Finding, (audit, sides, now) => Task.FromResult(
-        (AskAuditing(audit, sides, asked.Text, now) ?? (audit.Findings >= FindingsMost ? Rulebook.AuditFindings : null)) is { } refusal ? refusal
+        (AskAuditing(audit, sides, asked.Text, now) ?? (audit.Findings >= FindingsMost ? AssessmentRefusals.AuditFindings : null)) is { } refusal ? refusal
         : new Changes().Must($"update branch_audit set summary = '' where {Running(id)}")
             .Must(Stored(rules.Raise(Ids.New("fd-"), id, audit.Node, asked.Major, Oversight.Text(asked.Text)!, now)))));
 
@@ -71,10 +71,10 @@ public sealed class BranchAuditService(
             var (text, cause, today) = (Oversight.Text(asked.Text), Oversight.Text(asked.Cause), calendar.DateOf(now));
             var isPlan = asked.Step == FindingStep.Plan;
             var refusal = asked.Step is not { } step ? Rulebook.Invalid
-                : finding.Version != asked.Version ? Rulebook.AssessmentSecond
+                : finding.Version != asked.Version ? AssessmentRefusals.Second
                 : FindingRules.Ask(finding, step, sides, now)
-                    ?? ((text is null && step != FindingStep.Agree) || (isPlan && cause is null) ? Rulebook.AssessmentText
-                    : isPlan && !(asked.Day >= today && asked.Day <= today.AddYears(5)) ? Rulebook.DeadlinePast
+                    ?? ((text is null && step != FindingStep.Agree) || (isPlan && cause is null) ? AssessmentRefusals.Text
+                    : isPlan && !(asked.Day >= today && asked.Day <= today.AddYears(5)) ? TaskRefusals.DeadlinePast
                     : step == FindingStep.TakeStar ? await audits.AskLoss(audit.Node, now) : null);
             if (refusal is not null)
             {
@@ -128,10 +128,10 @@ public sealed class BranchAuditService(
     }
 
     private Refusal? AskAuditing(BranchAudit audit, AuditSides sides, string? text, DateTimeOffset now) =>
-        !BranchAuditQueries.IsAuditor(sides) ? Rulebook.AuditorOnly
-        : !audit.IsRunning ? Rulebook.AuditOver
-        : calendar.DateOf(now) < audit.Day ? Rulebook.AuditEarly
-        : Oversight.Text(text) is null ? Rulebook.AssessmentText
+        !BranchAuditQueries.IsAuditor(sides) ? AssessmentRefusals.AuditorOnly
+        : !audit.IsRunning ? AssessmentRefusals.AuditOver
+        : calendar.DateOf(now) < audit.Day ? AssessmentRefusals.AuditEarly
+        : Oversight.Text(text) is null ? AssessmentRefusals.Text
         : null;
 
     private Task<Refusal?> Run(Actor by, string id, string? request, string action, Func<BranchAudit, AuditSides, DateTimeOffset, Task<Changes>> decide, string detail = "") =>

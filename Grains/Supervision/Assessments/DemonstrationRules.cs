@@ -16,8 +16,8 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
 
     public async Task<Refusal?> AskMerit(string node) =>
         await database.First<string>($"select body from assessment where node = {node} order by period desc limit 1") is not { } body
-            || !Merits(JsonSerializer.Deserialize<Score>(body)!) ? Rulebook.DemonstrationCriteria
-        : await database.First<long>($"select count(*) from finding where node = {node} and closed_at is null and major = 1") > 0 ? Rulebook.DemonstrationFinding
+            || !Merits(JsonSerializer.Deserialize<Score>(body)!) ? CoverageRefusals.DemonstrationCriteria
+        : await database.First<long>($"select count(*) from finding where node = {node} and closed_at is null and major = 1") > 0 ? CoverageRefusals.DemonstrationFinding
         : null;
 
     /// <summary>A title stays within an enterprise if it comes from the enterprise's own organisation, or from one below that.</summary>
@@ -26,6 +26,6 @@ public sealed class DemonstrationRules(HubDatabase database) : IFeature
         string[] line = [.. by.Offices.Where(it => Rights.AskSuperior(by with { Offices = [it] }, node.Path) is null).SelectMany(static it => NodePaths.Upwards(it.Path))];
         return PlainText.CodePoints(programme) > ProgrammeMost
             || (programme.Length == 0 && await database.First<long>($"select count(*) from enterprise where node in {line} and state = 'Active' and cover = 'Own'") == 0)
-            ? Rulebook.DemonstrationProgramme : null;
+            ? CoverageRefusals.DemonstrationProgramme : null;
     }
 }

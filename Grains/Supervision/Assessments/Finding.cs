@@ -93,11 +93,11 @@ public sealed class FindingRules(WorkingDays workingDays) : IFeature
             _ => (AuditSides.Above, it.State == FindingState.Deciding),
         };
         var onDispute = step is FindingStep.Withdraw or FindingStep.Sustain;
-        return side != AuditSides.Branch && sides.HasFlag(AuditSides.Inside) ? Rulebook.FindingOwn
-            : !sides.HasFlag(side) || (onDispute && sides.HasFlag(AuditSides.Auditor)) ? Rulebook.FindingParty
-            : !fits || onDispute != it.DisputedAt.HasValue ? Rulebook.FindingStage
-            : step == FindingStep.Dispute && !(now < it.DisputableUntil) ? Rulebook.FindingDispute
-            : step == FindingStep.TakeStar && !it.Major ? Rulebook.StarLoss
+        return side != AuditSides.Branch && sides.HasFlag(AuditSides.Inside) ? AssessmentRefusals.FindingOwn
+            : !sides.HasFlag(side) || (onDispute && sides.HasFlag(AuditSides.Auditor)) ? AssessmentRefusals.FindingParty
+            : !fits || onDispute != it.DisputedAt.HasValue ? AssessmentRefusals.FindingStage
+            : step == FindingStep.Dispute && !(now < it.DisputableUntil) ? AssessmentRefusals.FindingDispute
+            : step == FindingStep.TakeStar && !it.Major ? AssessmentRefusals.StarLoss
             : null;
     }
 

@@ -44,13 +44,13 @@ public static class SchemeRules
         [.. (typed ?? []).Select(static it => new Criterion(PlainText.Clean(it?.Name), it?.Weight ?? 0, [.. (it?.Figures ?? []).Distinct()]))];
 
     public static Refusal? Ask(Criterion[] criteria, int most, Func<string, bool> isFigure) =>
-        criteria.Length > most ? Rulebook.SchemeTooMany
-        : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole ? Rulebook.SchemeWeights
+        criteria.Length > most ? AssessmentRefusals.SchemeTooMany
+        : criteria.Any(static it => it.Weight is < 1 or > Whole) || criteria.Sum(static it => it.Weight) != Whole ? AssessmentRefusals.SchemeWeights
         : criteria.DistinctBy(static it => it.Name).Count() < criteria.Length
-            || criteria.Any(it => PlainText.CodePoints(it.Name) is 0 or > NameMost || it.Figures.Length > FiguresMost || !it.Figures.All(isFigure)) ? Rulebook.SchemeCriteria
-        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast ? Rulebook.SchemeMeasured
+            || criteria.Any(it => PlainText.CodePoints(it.Name) is 0 or > NameMost || it.Figures.Length > FiguresMost || !it.Figures.All(isFigure)) ? AssessmentRefusals.SchemeCriteria
+        : criteria.Where(static it => it.Figures.Length > 0).Sum(static it => it.Weight) < MeasuredLeast ? AssessmentRefusals.SchemeMeasured
         : null;
 
     public static Refusal? AskStars(int[]? scores) =>
-        scores is [>= 1 and var two, var three, var four, <= Whole and var five] && two < three && three < four && four < five ? null : Rulebook.SchemeStars;
+        scores is [>= 1 and var two, var three, var four, <= Whole and var five] && two < three && three < four && four < five ? null : AssessmentRefusals.SchemeStars;
 }

@@ -54,8 +54,8 @@ public sealed class Schemes(CommandRunner commands, HubDatabase database, Oversi
         string[] named = office is null ? [] : [.. (asked.Nodes ?? []).Distinct()];
         var refusal = SchemeRules.Ask(criteria, office is null ? SchemeRules.TerritorialMost : SchemeRules.SectorMost, id => figures.Any(it => it.Defines.Any(known => known.Id == id)))
             ?? (office is null ? SchemeRules.AskStars(asked.Stars) : await AskNamed(sector, named))
-            ?? (source is null ? Rulebook.AssessmentText : null)
-            ?? (asked.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0) ? Rulebook.AssessmentSecond : null);
+            ?? (source is null ? AssessmentRefusals.Text : null)
+            ?? (asked.Version != ((await Versions(sector)).FirstOrDefault()?.Version ?? 0) ? AssessmentRefusals.Second : null);
         if (refusal is not null)
         {
             return refusal;
@@ -82,11 +82,11 @@ public sealed class Schemes(CommandRunner commands, HubDatabase database, Oversi
         """;
 
     private static Refusal? Ask(Actor by, NodeRow? office) =>
-        office is null ? Rights.AskPolicy(by) : DeskScope.NodesOf(by).Contains(office.Id) ? null : Rulebook.PersonnelOnly;
+        office is null ? Rights.AskPolicy(by) : DeskScope.NodesOf(by).Contains(office.Id) ? null : RightRefusals.PersonnelOnly;
 
     private async Task<Refusal?> AskNamed(string sector, string[] named) =>
         named.Length > Paging.Most || named.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
-        || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length ? Rulebook.SchemeNamed : null;
+        || await database.First<long>($"select count(*) {Attached(sector)} and n.id in {named}") < named.Length ? AssessmentRefusals.SchemeNamed : null;
 
     private async Task<Scheme[]> Versions(string sector) =>
     [

@@ -20,8 +20,8 @@ public sealed class AttestationService(
     public Task<Refusal?> Ask(Actor by, AskAttestation asked) => commands.Run(by.Member, asked.RequestId, $"ask-attestation {asked.Enterprise}", async now =>
         await registry.One(asked.Enterprise) is not { } enterprise ? Rulebook.NotFound
         : await AskSecretary(by, enterprise.NodePath, now) is { } refusal ? refusal
-        : enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
-        : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? Rulebook.AttestationContact
+        : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+        : !(await contacts.Of(by, enterprise.Id))!.Any(static it => it.IsValid) ? AttestationRefusals.Contact
         : await Ask(asked, enterprise.Id, enterprise.Node, enterprise.NodePath, null, by.Member, now));
 
     /// <param name="by">Null for the contact, who is known by the link.</param>
@@ -30,7 +30,7 @@ public sealed class AttestationService(
         var missing = it.Missing(await parties.Secretaries(it.Path, now));
         if (it.StateAt(now) != AttestationState.Waiting || !missing.Contains(party))
         {
-            return Rulebook.AttestationAnswered;
+            return AttestationRefusals.Answered;
         }
 
         var (contact, secretary) = party == AttestationParty.Contact ? (who, it.Secretary) : (it.Contact, who);
@@ -43,7 +43,7 @@ public sealed class AttestationService(
 
     /// <summary>Before it is issued, this refuses or takes back a consent.</summary>
     public Task<Refusal?> Revoke(Actor? by, string id, AttestationStep asked) => AsParty(by, id, asked, "revoke", (it, party, _, now) => Task.FromResult(
-        it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting) ? Rulebook.AttestationAnswered
+        it.StateAt(now) is not (AttestationState.Valid or AttestationState.Waiting) ? AttestationRefusals.Answered
         : (party == AttestationParty.Contact && it.Secretary is { } secretary ? Parties.Call(secretary, id, now) : new Changes())
             .Audit(AttestationActions.Revoke, it.Node, id)
             .Must($"update attestation set revoked_by = {party}, revoked_at = {now} where id = {id} and revoked_at is null")));
@@ -52,13 +52,13 @@ public sealed class AttestationService(
     {
         if (Typed.Line(asked.Bank, Typed.NameMost) is not { } bank || Typed.Line(asked.Purpose) is not { } purpose || asked.Days is < 1 or > DaysMost)
         {
-            return Rulebook.AttestationFields;
+            return AttestationRefusals.Fields;
         }
 
         var id = Ids.New("at-");
         Sql waiting = $"select count(*) from attestation where enterprise = {enterprise} and node = {node} and issued_at is null and revoked_at is null and until > {now}";
         Sql same = $"{waiting} and bank = {bank} and purpose = {purpose}";
-        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= WaitingMost ? Rulebook.AttestationWaiting
+        return await database.First<long>(same) > 0 || await database.First<long>(waiting) >= WaitingMost ? AttestationRefusals.Waiting
             : Parties.Tell(await parties.Secretaries(path, now), id).Audit(AttestationActions.Ask, node, id)
                 .Must($"update enterprise set node = node where id = {enterprise} and ({same}) = 0 and ({waiting}) < {WaitingMost}")
                 .Must($"""
@@ -72,7 +72,7 @@ public sealed class AttestationService(
     {
         if (await hold.IsOn())
         {
-            return Rulebook.AttestationRestored;
+            return AttestationRefusals.Restored;
         }
 
         var (link, until) = (Ids.New(""), now.AddDays(it.Days));
@@ -98,5 +98,5 @@ public sealed class AttestationService(
     }
 
     private async Task<Refusal?> AskSecretary(Actor by, string path, DateTimeOffset now) =>
-        Rights.AskPersonnel(by, path) is not null ? Rulebook.NotFound : (await parties.Secretaries(path, now)).Contains(by.Member) ? null : Rulebook.AttestationSecretary;
+        Rights.AskPersonnel(by, path) is not null ? Rulebook.NotFound : (await parties.Secretaries(path, now)).Contains(by.Member) ? null : AttestationRefusals.Secretary;
 }

@@ -40,9 +40,9 @@ public sealed class BulletinService(
 
         var (title, words) = (PlainText.Clean(asked.Title), PlainText.Clean(asked.Words, lines: true));
         // The title goes into lists, where no consent could be taken back.
-        var refusal = row.PublishedAt is not null ? Rulebook.BulletinPublished
-            : row.Version != asked.Version ? Rulebook.BulletinChanged
-            : PlainText.CodePoints(title) is 0 or > TitleMost || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not [] ? Rulebook.BulletinTitle
+        var refusal = row.PublishedAt is not null ? BulletinRefusals.Published
+            : row.Version != asked.Version ? BulletinRefusals.Changed
+            : PlainText.CodePoints(title) is 0 or > TitleMost || await bulletins.Named(row.Path, title.Replace(row.NodeName, "", StringComparison.Ordinal)) is not [] ? BulletinRefusals.Title
             : null;
         if (refusal is not null)
         {

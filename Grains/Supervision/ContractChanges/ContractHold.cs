@@ -24,6 +24,6 @@ public sealed class ContractHold(HubDatabase database) : IFeature, IOfficeGuard
         Sql open = $"select f.id from contract_filing f where f.member = {member} and f.state = 'Open' and {OfSecretary}";
         return await database.First<string>(open) is not { } filing ? new Changes().Must($"update member set version = version where id = {member} and not exists ({open})")
             : otherCause ? new Changes().Audit(ContractActions.OtherCause, member, filing)
-            : Rulebook.ContractHold;
+            : ContractRefusals.Hold;
     }
 }

@@ -16,7 +16,7 @@ public sealed class ContractService(
     {
         if (Typed.Line(asked.Name, Typed.NameMost, required: false) is not { } named)
         {
-            return Rulebook.ContactName;
+            return ContactRefusals.Name;
         }
 
         var (member, node, path) = await Secretary(contact, named, now) ?? (await Employee(contact, named), contact.Node, contact.Path);
@@ -25,13 +25,13 @@ public sealed class ContractService(
     });
 
     public Task<Refusal?> File(Actor by, FileOwnContract asked) => commands.Run(by.Member, asked.RequestId, "file-contract", async now =>
-        OwnPost(by) is { } post ? await File(asked.Change, by.Member, post.Node, post.Path, null, "", now) : Rulebook.ContractSecretary);
+        OwnPost(by) is { } post ? await File(asked.Change, by.Member, post.Node, post.Path, null, "", now) : ContractRefusals.Secretary);
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerContract asked) => commands.Run(by.Member, asked.RequestId, $"answer-contract {id} {asked.Objects}", async now =>
         await Read($"f.id = {id}") is not [var it] || !Sees(by, it) ? Rulebook.NotFound
-        : it.Member == by.Member ? Rulebook.ContractOwn
-        : it.State != ContractState.Open ? Rulebook.ContractAnswered
-        : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? Rulebook.ContractAnswer
+        : it.Member == by.Member ? ContractRefusals.Own
+        : it.State != ContractState.Open ? ContractRefusals.Answered
+        : Typed.Text(asked.Text, required: asked.Objects) is not { } text ? ContractRefusals.Answer
         : Parties.Tell([by.Member, .. await parties.Above(it.Path, it.Member, now)], id).Then(it.Member is null ? new Changes() : Parties.Call(it.Member, id, now))
             .Audit(asked.Objects ? ContractActions.Objection : ContractActions.Acknowledge, it.Node, id).Must($"""
                 update contract_filing set state = {(asked.Objects ? ContractState.Objected : ContractState.Acknowledged)}, answer = {text}, answered_by = {by.Member}, answered_at = {now}
@@ -70,14 +70,14 @@ public sealed class ContractService(
         var (id, today) = (Ids.New("cf-"), workingDays.Calendar.DateOf(now));
         if (change is not { Kind: { } kind, EffectiveOn: { } day } || !Enum.IsDefined(kind) || day < today.AddYears(-1) || day > today.AddYears(1) || Typed.Text(change.Text) is not { } text)
         {
-            return Rulebook.ContractFields;
+            return ContractRefusals.Fields;
         }
 
         Sql sender = contact is null ? (Sql)$"member = {member} and contact is null" : $"contact = {contact}";
         Sql open = $"select count(*) from contract_filing where {sender} and state = 'Open'";
         Sql same = $"{open} and kind = {kind} and effective_on = {day} and named = {named}";
-        return await database.First<long>(same) > 0 ? Rulebook.ContractFiled
-            : await database.First<long>(open) >= OpenMost ? Rulebook.ContractsOpen
+        return await database.First<long>(same) > 0 ? ContractRefusals.Filed
+            : await database.First<long>(open) >= OpenMost ? ContractRefusals.ContractsOpen
             : Parties.Tell([member, .. await parties.Above(path, member, now)], id).Audit(ContractActions.File, node, id)
                 .Must($"update node set name = name where id = {node} and ({same}) = 0 and ({open}) < {OpenMost}")
                 .Must($"""

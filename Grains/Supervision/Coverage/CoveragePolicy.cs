@@ -49,13 +49,13 @@ public sealed class CoveragePolicies(CommandRunner commands, HubDatabase databas
         if (asked is not { TiesMost: >= 1 and <= 100, LargeTies: >= 0 and <= 10, SocialTies: >= 0 and <= 10, MassMonths: >= 0 and <= 60, VisitEvery: { } every }
             || !Enum.IsDefined(every) || PlainText.CodePoints(source) is 0 or > SourceCodePoints)
         {
-            return Rulebook.CoveragePolicyValues;
+            return CoverageRefusals.PolicyValues;
         }
 
         // Neither a quarter nor a round of visits, by the old rule or by the new one, is cut in two.
         var starts = Period.Of(new[] { Cycle.Quarter, every, (await On(path, today)).VisitEvery }.Max(), today).Next.First;
         var (root, latest) = (Subtree.RootOf(path), (await Versions(path))[0]);
-        return latest.Version != asked.Version ? Rulebook.CoveragePolicyChanged : new Changes().Audit(CoverageActions.Policy, root).Must($"""
+        return latest.Version != asked.Version ? CoverageRefusals.PolicyChanged : new Changes().Audit(CoverageActions.Policy, root).Must($"""
             insert into coverage_policy (root, version, starts, ties_most, visit_every, large_ties, social_ties, mass_months, source, set_by, at)
             values ({root}, {latest.Version + 1}, {(starts > latest.Starts ? starts : latest.Starts)}, {asked.TiesMost}, {every}, {asked.LargeTies}, {asked.SocialTies},
                 {asked.MassMonths}, {source}, {by.Member}, {now})

@@ -69,11 +69,11 @@ public sealed class CoverageService(
                 order by case when id = {asked.Id} then 0 else 1 end limit 1
                 """);
             var refusal = taken == asked.Id ? Rulebook.Conflict
-                : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? Rulebook.CoverageMeasure
-                : asked.Goal is < 1 or > GoalMost ? Rulebook.CoverageGoal
-                : asked.Until <= today || asked.Until > today.AddYears(TargetYearsMost) ? Rulebook.CoveragePeriod
-                : PlainText.CodePoints(source) is 0 or > TextCodePoints ? Rulebook.CoverageText
-                : taken is not null ? Rulebook.CoverageRunning
+                : CoverageMeasures.All.All(it => it.Id != asked.Measure) ? CoverageRefusals.Measure
+                : asked.Goal is < 1 or > GoalMost ? CoverageRefusals.Goal
+                : asked.Until <= today || asked.Until > today.AddYears(TargetYearsMost) ? CoverageRefusals.Period
+                : PlainText.CodePoints(source) is 0 or > TextCodePoints ? CoverageRefusals.Text
+                : taken is not null ? CoverageRefusals.Running
                 : null;
             if (refusal is not null)
             {
@@ -87,7 +87,7 @@ public sealed class CoverageService(
                         asked.Id!, node, asked.Measure!, asked.Goal, today, asked.Until, source, by.Member, now, figures.Numerator, figures.Denominator,
                         Midnight(today.AddDays(1)))))
                     .Must(Measured(new CoverageSample(asked.Id!, today, now, figures.Numerator, figures.Denominator)))
-                : Rulebook.CoverageEmpty;
+                : CoverageRefusals.Empty;
         });
 
     public Task<Refusal?> Drop(Actor by, string node, DropTarget asked) =>
@@ -97,8 +97,8 @@ public sealed class CoverageService(
             var runs = await database.First<long?>(
                 $"select case when next_at is null then 0 else 1 end from coverage_target where id = {asked.Id} and node = {node}");
             return runs is null ? Rulebook.NotFound
-                : runs == 0 ? Rulebook.CoverageOver
-                : PlainText.CodePoints(why) is 0 or > TextCodePoints ? Rulebook.CoverageText
+                : runs == 0 ? CoverageRefusals.Over
+                : PlainText.CodePoints(why) is 0 or > TextCodePoints ? CoverageRefusals.Text
                 : new Changes().Must($"""
                     update coverage_target set next_at = null, dropped_by = {by.Member}, dropped_at = {now}, why = {why}
                     where id = {asked.Id} and next_at is not null
@@ -114,9 +114,9 @@ public sealed class CoverageService(
                 order by case when id = {asked.Id} then 0 else 1 end limit 1
                 """);
             var refusal = taken == asked.Id ? Rulebook.Conflict
-                : PlainText.CodePoints(title) is 0 or > TitleCodePoints ? Rulebook.DemonstrationTitle
-                : PlainText.CodePoints(reason) is 0 or > TextCodePoints ? Rulebook.CoverageText
-                : AskUntil(asked.Until, now) ?? (taken is not null ? Rulebook.DemonstrationHeld : null)
+                : PlainText.CodePoints(title) is 0 or > TitleCodePoints ? CoverageRefusals.DemonstrationTitle
+                : PlainText.CodePoints(reason) is 0 or > TextCodePoints ? CoverageRefusals.Text
+                : AskUntil(asked.Until, now) ?? (taken is not null ? CoverageRefusals.DemonstrationHeld : null)
                     ?? await demonstrations.AskMerit(node) ?? await demonstrations.AskProgramme(by, place, programme);
             return refusal is not null ? refusal : new Changes()
                 // An award whose time is over makes room for the next.
@@ -277,14 +277,14 @@ public sealed class CoverageService(
 
     private async Task<Refusal?> AskRunning(string node, string? id, string? text, DateTimeOffset now) =>
         await database.First<long?>($"select coalesce(ended_at, until) from demonstration where id = {id} and node = {node}") is not { } end ? Rulebook.NotFound
-        : end <= now.Ms() ? Rulebook.DemonstrationOver
-        : PlainText.CodePoints(PlainText.Clean(text)) is 0 or > TextCodePoints ? Rulebook.CoverageText
+        : end <= now.Ms() ? CoverageRefusals.DemonstrationOver
+        : PlainText.CodePoints(PlainText.Clean(text)) is 0 or > TextCodePoints ? CoverageRefusals.Text
         : null;
 
     private Refusal? AskUntil(DateOnly until, DateTimeOffset now)
     {
         var today = calendar.DateOf(now);
-        return until <= today || until > today.AddYears(UnitYearsMost) ? Rulebook.DemonstrationPeriod : null;
+        return until <= today || until > today.AddYears(UnitYearsMost) ? CoverageRefusals.DemonstrationPeriod : null;
     }
 
     /// <summary>The node's ratios that have something to divide by, and how old they are at most; null where it is not counted.</summary>

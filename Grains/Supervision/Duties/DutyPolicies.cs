@@ -31,12 +31,12 @@ public sealed class DutyPolicies(CommandRunner commands, HubDatabase database, H
             asked.Version + 1, asked.Since, PlainText.Clean(asked.Source), asked.ShortestMinutes, asked.SignDays, asked.DuesPercent, asked.LineMonths, asked.CaseMonths,
             [.. (asked.Duties ?? []).OfType<DutyRule>().Select((it, place) => Clean(it, $"added-{asked.Version + 1}-{place}"))]);
         return Rights.AskPolicy(by) is { } refusal ? refusal
-            : asked.Version != versions.All[^1].Version ? Rulebook.DutyPolicyVersion
-            : PlainText.CodePoints(next.Source) is 0 or > SourceMost ? Rulebook.DutyPolicySource
-            : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2) ? Rulebook.DutyPolicyStart
+            : asked.Version != versions.All[^1].Version ? DutyRefusals.PolicyVersion
+            : PlainText.CodePoints(next.Source) is 0 or > SourceMost ? DutyRefusals.PolicySource
+            : asked.Since.Day != 1 || asked.Since <= today || asked.Since > today.AddYears(2) ? DutyRefusals.PolicyStart
             : next is not { ShortestMinutes: >= 5 and <= 240, SignDays: >= 1 and <= 30, DuesPercent: >= 1 and <= 100, LineMonths: >= 1, CaseMonths: <= 24 }
-                || next.CaseMonths < next.LineMonths ? Rulebook.DutyPolicyFigures
-            : !IsList(next.Duties) || asked.Duties!.Any(it => it is { Id.Length: > 0 } && !versions.All.Any(old => old.Duties.Any(known => known.Id == it.Id))) ? Rulebook.DutyPolicyList
+                || next.CaseMonths < next.LineMonths ? DutyRefusals.PolicyFigures
+            : !IsList(next.Duties) || asked.Duties!.Any(it => it is { Id.Length: > 0 } && !versions.All.Any(old => old.Duties.Any(known => known.Id == it.Id))) ? DutyRefusals.PolicyList
             : new Changes().Audit(DutyActions.Policy, "duty-policy", $"version {next.Version}")
                 .Must($"insert into duty_policy (version, body) values ({next.Version}, {JsonSerializer.Serialize(next, Json)})");
     });

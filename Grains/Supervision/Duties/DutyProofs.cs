@@ -31,15 +31,15 @@ public sealed class DutyProofs(HubDatabase database, GatheringJudge judge, DutyP
         {
             if (!(await Kinds(by, charter, gathering)).Contains(other))
             {
-                return (Rulebook.DutyKind, null);
+                return (DutyRefusals.Kind, null);
             }
 
             gathering = gathering with { Type = other, Confirmed = null };
         }
 
         string[] chosen = [.. (duties ?? gathering.Duties(versions.Running(calendar.DateOf(gathering.OpensAt)))).Distinct()];
-        return chosen.Length > Serving.Most ? (Rulebook.DutiesMost, null)
-            : chosen.Except(await Offered(gathering, versions)).Any() ? (Rulebook.DutyNotNamed, null)
+        return chosen.Length > Serving.Most ? (DutyRefusals.DutiesMost, null)
+            : chosen.Except(await Offered(gathering, versions)).Any() ? (DutyRefusals.NotNamed, null)
             : (null, new ServedDuties(gathering.Type, chosen));
     }
 

@@ -133,8 +133,8 @@ public sealed class DutyYears(
         Sql missed = $"node = {node.Id} and duty = {asked.Duty ?? ""} and period = {asked.Period ?? ""} and state = 'Missed'";
         return Rights.AskPersonnel(by, node.Path) is { } refusal ? refusal
             : asked.Reason is not { } reason || !Enum.IsDefined(reason) ? Rulebook.Invalid
-            : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given ? Rulebook.DutyNotMissed
-            : given.Length > 0 ? Rulebook.DutyReasonGiven
+            : await database.First<string>($"select coalesce(reason, '') from duty where {missed}") is not { } given ? DutyRefusals.NotMissed
+            : given.Length > 0 ? DutyRefusals.ReasonGiven
             : new Changes().Must($"update duty set reason = {reason}, reason_by = {by.Member} where {missed} and reason is null")
                 .Audit(DutyActions.Reason, node.Id, $"{asked.Duty} {asked.Period} {reason}").TellPage(node.Id, DutyReckoner.Notice, node.Id).TellDesk(node.Id);
     });

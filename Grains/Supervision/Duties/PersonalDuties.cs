@@ -57,7 +57,7 @@ public sealed class PersonalDuties(
         var (today, member) = (calendar.DateOf(now), asked.Member ?? "");
         var denied = await database.First<bool?>($"select case when denied_at is null then 0 else 1 end from talk where member = {member} and day = {today} and officer = {by.Member}");
         return await Ask(by, branch, member, Rights.IsPartyMember) is { } refusal ? refusal
-            : denied is { } isDenied ? isDenied ? Rulebook.TalkDenied : new Changes()
+            : denied is { } isDenied ? isDenied ? DutyRefusals.TalkDenied : new Changes()
             : Changed(branch.Id, member).Audit(DutyActions.Talk, member).May(new Word(member, Urgency.Never, now).Line)
                 .Must($"insert into talk (id, node, officer, member, day, at) values ({Ids.New("tk-")}, {branch.Id}, {by.Member}, {member}, {today}, {now})");
     });
@@ -71,7 +71,7 @@ public sealed class PersonalDuties(
     {
         var (text, member) = (PlainText.Clean(asked.Text, lines: true), asked.Member ?? "");
         return await Ask(by, branch, member, static it => it == Category.Activist) is { } refusal ? refusal
-            : PlainText.CodePoints(text) is 0 or > TextMost ? Rulebook.ReviewText
+            : PlainText.CodePoints(text) is 0 or > TextMost ? DutyRefusals.ReviewText
             : Changed(branch.Id, member).Audit(DutyActions.Review, member)
                 .Must($"insert into activist_review (id, member, day, text, officer) values ({Ids.New("ar-")}, {member}, {calendar.DateOf(now)}, {text}, {by.Member})");
     });
@@ -97,7 +97,7 @@ public sealed class PersonalDuties(
         new Changes().TouchDuties(branch, year).Tell(member, Notice, member).TellPage(branch, DutyReckoner.Notice, branch);
 
     private async Task<Refusal?> Ask(Actor by, NodeRow branch, string member, Func<Category, bool> isMeant) => Rights.AskPersonnel(by, branch.Path)
-        ?? (member == by.Member ? Rulebook.DutySelf
+        ?? (member == by.Member ? DutyRefusals.Self
             : branch.Kind is NodeKind.Branch or NodeKind.JointBranch && await organisation.Actor(member, default) is { } person && isMeant(person.Category)
                 && person.Path.StartsWith(branch.Path, StringComparison.Ordinal) ? null : Rulebook.NotFound);
 }

@@ -27,8 +27,8 @@ public sealed class ContactPolicies(CommandRunner commands, HubDatabase database
     public Task<Refusal?> Set(Actor by, SetContactPolicy asked) => commands.Run(by.Member, asked.RequestId, $"contact-policy {asked.Version}", async now =>
         Rights.AskPolicy(by) is { } refusal ? refusal
         : Typed.Line(asked.Reason) is not { } reason || Typed.Line(asked.Source) is not { } source ? Rulebook.PolicyReason
-        : asked.PassMark is < 1 or > 100 || asked.AnswerDays is < 1 or > AnswerDaysMost || asked.Since < calendar.DateOf(now) ? Rulebook.ContactPolicy
-        : asked.Version != (await Versions())[0].Version ? Rulebook.SettingChanged
+        : asked.PassMark is < 1 or > 100 || asked.AnswerDays is < 1 or > AnswerDaysMost || asked.Since < calendar.DateOf(now) ? ContactRefusals.Policy
+        : asked.Version != (await Versions())[0].Version ? SettingRefusals.Changed
         : new Changes().Audit(ContactActions.Policy, by.Node, $"version {asked.Version + 1}").Must($"""
             insert into contact_policy (version, pass_mark, answer_days, reason, source, since)
             values ({asked.Version + 1}, {asked.PassMark}, {asked.AnswerDays}, {reason}, {source}, {asked.Since})

@@ -34,8 +34,8 @@ public sealed class ContactService(CommandRunner commands, HubDatabase database,
 
     /// <summary>A contact's command. It is committed only while the link is not revoked.</summary>
     internal async Task<Refusal?> Run(ByLink asked, string? request, string subject, Func<EnterpriseContact, DateTimeOffset, Task<Changes>> decide) =>
-        await Holder(asked.Link) is not { } known ? Rulebook.LinkInvalid : await commands.Run(known.Id, request, subject, async now =>
-            await Holder(asked.Link) is not { } contact ? Rulebook.LinkInvalid
+        await Holder(asked.Link) is not { } known ? ContactRefusals.LinkInvalid : await commands.Run(known.Id, request, subject, async now =>
+            await Holder(asked.Link) is not { } contact ? ContactRefusals.LinkInvalid
             : new Changes().Must($"update enterprise_contact set until = until where id = {contact.Id} and ended_at is null").Then(await decide(contact, now)));
 
     /// <summary>The latest first; null for whoever does not keep the files there.</summary>
@@ -45,11 +45,11 @@ public sealed class ContactService(CommandRunner commands, HubDatabase database,
     {
         var (today, contact, link) = (calendar.DateOf(now), Ids.New("ec-"), PersonalLink.Hash(asked.Link));
         return await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
-            : enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
+            : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : !PersonalLink.IsSound(asked.Link) ? Rulebook.Invalid
-            : Typed.Line(asked.Name, Typed.NameMost) is not { } name ? Rulebook.ContactName
-            : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? Rulebook.ContactYear
-            : (await Lines(id)).Any(static it => it.IsValid) ? Rulebook.ContactThere
+            : Typed.Line(asked.Name, Typed.NameMost) is not { } name ? ContactRefusals.Name
+            : asked.LastDay is not { } last || last < today || last >= today.AddYears(1) ? ContactRefusals.Year
+            : (await Lines(id)).Any(static it => it.IsValid) ? ContactRefusals.There
             : await database.First<string>($"select id from enterprise_contact where link = {link}") is not null ? Rulebook.Conflict
             : Change(ContactActions.Give, enterprise, contact)
                 .May($"update enterprise_contact set ended_at = until where enterprise = {id} and ended_at is null and until <= {now}")
@@ -61,7 +61,7 @@ public sealed class ContactService(CommandRunner commands, HubDatabase database,
 
     public Task<Refusal?> Revoke(Actor by, string id, RevokeContactLink asked) => commands.Run(by.Member, asked.RequestId, $"revoke-link {id}", async now =>
         await Kept(by, id) is not { } enterprise ? Rulebook.NotFound
-        : !(await Lines(id)).Any(it => it.IsValid && it.Id == asked.Contact) ? Rulebook.ContactGone
+        : !(await Lines(id)).Any(it => it.IsValid && it.Id == asked.Contact) ? ContactRefusals.Gone
         : Change(ContactActions.Revoke, enterprise, asked.Contact!).Must($"update enterprise_contact set ended_at = {now} where id = {asked.Contact} and ended_at is null"));
 
     private async Task<Enterprise?> Kept(Actor by, string id) => await registry.One(id) is { } it && Rights.AskPersonnel(by, it.NodePath) is null ? it : null;

@@ -46,8 +46,8 @@ public sealed class Staffing(CommandRunner commands, HubDatabase database, IOrga
             ? works != node ? Rulebook.NotFound
                 : changes.Must($"update party_worker set until = {now} where member = {asked.Member} and node = {node} and until is null")
                     .Audit(InstructorActions.WorkerEnd, asked.Member!, node)
-            : worker is null || Rights.AskPersonnel(by, worker.Path) is not null || !Rights.IsPartyMember(worker.Category) ? Rulebook.WorkerMember
-            : works is not null ? Rulebook.WorkerPlaced
+            : worker is null || Rights.AskPersonnel(by, worker.Path) is not null || !Rights.IsPartyMember(worker.Category) ? InstructorRefusals.WorkerMember
+            : works is not null ? InstructorRefusals.WorkerPlaced
             : changes.Must(Placed(worker.Member, node, now, by.Member)).Audit(InstructorActions.Worker, worker.Member, node);
     });
 

@@ -26,17 +26,17 @@ public sealed class TieService(
         var isOffered = by.Member == asked.Member && orphans.Count > 0 && (await ties.OfferedTo(by)).Any(it => it.Tie.Enterprise == id && it.Tie.Kind == asked.Kind);
         if (!keeps && !isOffered)
         {
-            return by.Member == asked.Member && by.Offices.Any(it => it.Node == asked.Node) && Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.TieOffer : Rulebook.NotFound;
+            return by.Member == asked.Member && by.Offices.Any(it => it.Node == asked.Node) && Rights.IsOfficerOf(by, enterprise.NodePath) ? InstructorRefusals.TieOffer : Rulebook.NotFound;
         }
 
         if (asked.Kind is not { } kind || post is null || await organisation.Actor(asked.Member ?? "", default) is not { } holder
             || !holder.Offices.Any(it => it.Node == post.Id && TieSql.KindOf(it.Role) == kind) || !(isOffered || Keeps(by, post.Path)))
         {
-            return Rulebook.TiePost;
+            return InstructorRefusals.TiePost;
         }
 
-        var refusal = enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
-            : running.Any(it => it.Member == holder.Member && it.Held) ? Rulebook.TieHeld
+        var refusal = enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+            : running.Any(it => it.Member == holder.Member && it.Held) ? InstructorRefusals.TieHeld
             : null;
         if (refusal is not null)
         {
@@ -66,9 +66,9 @@ public sealed class TieService(
         }
 
         var changes = new Changes().Tell(by.Member, Notice, id).Tell(by.Member, DeskGrain.Notice, enterprise.Node).TellPage(enterprise.Node, Notice, id);
-        return enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
+        return enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
             : asked.Withdraw is not { } day ? changes.May(Visited(id, by.Member, calendar.DateOf(now))).Audit(InstructorActions.Visit, id)
-            : day < (await ties.Round(enterprise.NodePath)).First ? Rulebook.VisitOver
+            : day < (await ties.Round(enterprise.NodePath)).First ? InstructorRefusals.VisitOver
             : changes.May($"delete from enterprise_visit where enterprise = {id} and day = {day} and member = {by.Member}").Audit(InstructorActions.Unvisit, id);
     });
 

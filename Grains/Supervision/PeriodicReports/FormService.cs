@@ -22,12 +22,12 @@ public sealed class FormService(
         var figures = (asked.Figures ?? []).Distinct().ToArray();
         var questions = (asked.Questions ?? []).Select(static it => (Text: PlainText.Clean(it?.Text), Kind: it?.Kind ?? QuestionKind.Text)).ToArray();
         var (today, period) = (calendar.DateOf(now), Period.Parse(asked.Period));
-        var refusal = !MayIssue(node) ? Rulebook.FormIssuer
-            : texts.Any(static it => PlainText.CodePoints(it) is 0 or > QuestionRules.TextMost) ? Rulebook.FormText
+        var refusal = !MayIssue(node) ? ReportRefusals.FormIssuer
+            : texts.Any(static it => PlainText.CodePoints(it) is 0 or > QuestionRules.TextMost) ? ReportRefusals.FormText
             : period is null || asked.Deadline is null || figures.Any(it => catalogue.Find(it) is null) || questions.Any(static it => !Enum.IsDefined(it.Kind)) ? Rulebook.Invalid
-            : asked.Deadline < today || asked.Deadline < period.Value.First || asked.Deadline > today.AddYears(1) ? Rulebook.FormDeadline
-            : figures.Length + questions.Length == 0 ? Rulebook.FormEmpty
-            : questions.Length > QuestionRules.Most ? Rulebook.FormQuestions
+            : asked.Deadline < today || asked.Deadline < period.Value.First || asked.Deadline > today.AddYears(1) ? ReportRefusals.FormDeadline
+            : figures.Length + questions.Length == 0 ? ReportRefusals.FormEmpty
+            : questions.Length > QuestionRules.Most ? ReportRefusals.FormQuestions
             : questions.Select(it => QuestionRules.Ask(it.Text, it.Kind, catalogue.All)).FirstOrDefault(static it => it is not null);
         if (refusal is not null)
         {

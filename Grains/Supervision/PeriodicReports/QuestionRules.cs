@@ -18,16 +18,16 @@ public static partial class QuestionRules
     {
         if (GistOf(text).Length == 0 || PlainText.CodePoints(text) > TextMost)
         {
-            return Rulebook.FormText;
+            return ReportRefusals.FormText;
         }
 
         if (Proof().IsMatch(Things().Replace(text, " ")) && (!Matter().IsMatch(text) || Demand().IsMatch(text)))
         {
-            return Rulebook.FormProof;
+            return ReportRefusals.FormProof;
         }
 
         return KnownFigures.AskedFor(text, kind, [.. catalogue]) is var (zh, en)
-            ? Rulebook.FormKnown.And($"这个数字是{zh}。", $"The figure is {en}.") : null;
+            ? ReportRefusals.FormKnown.And($"这个数字是{zh}。", $"The figure is {en}.") : null;
     }
 
     /// <summary>The answer as it is stored; null where it does not fit its question.</summary>

@@ -32,7 +32,7 @@ public sealed class ReportService(CommandRunner commands, HubDatabase database, 
             return Rulebook.NotFound;
         }
 
-        if ((sentAt is not null ? Rulebook.ReportSent.After(sentBy) : !await Speaks(by, branch) ? Rulebook.ReportOwn : null) is { } refusal)
+        if ((sentAt is not null ? ReportRefusals.Sent.After(sentBy) : !await Speaks(by, branch) ? ReportRefusals.Own : null) is { } refusal)
         {
             return refusal;
         }
@@ -41,8 +41,8 @@ public sealed class ReportService(CommandRunner commands, HubDatabase database, 
         var (filling, known) = (await (await book.Filler(form, node.Path))(node, await book.Filed(form, [branch])), await book.Answers(form, branch));
         var answers = (await book.Questions(form)).Index().Where(it => !known.ContainsKey((branch, it.Item.Gist)))
             .Select(it => (it.Item.Gist, Text: QuestionRules.Answer(it.Item.Kind, asked.Answers?.ElementAtOrDefault(it.Index)))).ToArray();
-        return answers.Any(static it => it.Text is null) ? Rulebook.ReportAnswer
-            : asked.Seen is { } seen && seen != filling.Stamp ? Rulebook.ReportChanged
+        return answers.Any(static it => it.Text is null) ? ReportRefusals.Answer
+            : asked.Seen is { } seen && seen != filling.Stamp ? ReportRefusals.Changed
             : answers.Aggregate(ReportBook.Send(form, branch, filling, by.Member, now).Audit(ReportActions.Send, branch, id), (changes, it) => changes.Must($"""
                 insert into report_answer (node, period, gist, answer) values ({branch}, {form.Period}, {it.Gist}, {it.Text}) on conflict do nothing
                 """));

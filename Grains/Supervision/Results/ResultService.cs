@@ -50,12 +50,12 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
 
         var (id, title, link, people) = (Ids.New("rs-"), PlainText.Clean(asked.Title), asked.Link?.Trim() ?? "", (asked.People ?? []).Distinct().ToArray());
         Sql waiting = $"select count(*) from result where entered_by = {by.Member} and state = {ResultState.Waiting}";
-        var refusal = PlainText.CodePoints(title) is 0 or > TextMost ? Rulebook.ResultTitle
-            : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? Rulebook.ResultDay
-            : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link)) ? Rulebook.ResultLink
+        var refusal = PlainText.CodePoints(title) is 0 or > TextMost ? ResultRefusals.Title
+            : asked.Day is not { } day || day < Earliest || day > calendar.DateOf(now) ? ResultRefusals.Day
+            : link.Length > 0 && (link.Length > TextMost || link.Any(char.IsWhiteSpace) || !Prose.IsSafe(link)) ? ResultRefusals.Link
             : people.Length > PeopleMost || people.Any(static it => it is null || it.Contains('\0', StringComparison.Ordinal))
-                || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}") < people.Length ? Rulebook.ResultPeople
-            : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= WaitingMost ? Rulebook.ResultsWaiting
+                || await database.First<int>($"select count(*) from {Roster(node)} and m.id in {people}") < people.Length ? ResultRefusals.People
+            : Rights.AskPersonnel(by, node.Path) is not null && await database.First<int>(waiting) >= WaitingMost ? ResultRefusals.ResultsWaiting
             : null;
         return refusal ?? people.Aggregate(
             new Changes().Answer(id).TellDesk(node.Id).Tell(by.Member, Notice, id).Must($"""
@@ -69,10 +69,10 @@ public sealed class ResultService(CommandRunner commands, HubDatabase database, 
     {
         var reason = asked.State == ResultState.Returned ? PlainText.Clean(asked.Reason, lines: true) : "";
         return await Read($"r.id = {id}", 0) is not { Lines: [var result] } || Rights.AskPersonnel(by, result.Path) is not null ? Rulebook.NotFound
-            : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0 ? Rulebook.ResultSecretary
+            : await database.First<int>($"select count(*) from result r where r.id = {id} and {Decides(by)}") == 0 ? ResultRefusals.Secretary
             : asked.State is not (ResultState.Confirmed or ResultState.Returned) ? Rulebook.Invalid
-            : result.State == asked.State || result.State == ResultState.Returned ? Rulebook.ResultDecided
-            : asked.State == ResultState.Returned && PlainText.CodePoints(reason) is 0 or > TextMost ? Rulebook.ResultReason
+            : result.State == asked.State || result.State == ResultState.Returned ? ResultRefusals.Decided
+            : asked.State == ResultState.Returned && PlainText.CodePoints(reason) is 0 or > TextMost ? ResultRefusals.Reason
             : new Changes().Audit(asked.State == ResultState.Confirmed ? ResultActions.Confirm : ResultActions.Return, result.Node, id).TellDesk(result.Node).Tell(result.EnteredBy, Notice, id)
                 .Must($"update result set state = {asked.State}, decided_by = {by.Member}, reason = {reason} where id = {id} and state = {result.State}");
     });

@@ -43,10 +43,10 @@ public sealed class Goals(CommandRunner commands, HubDatabase database, FileTerm
         }
 
         var (id, text, proof) = (Ids.New("go-"), Oversight.Text(asked.Text), proofs.Parse(asked.Proof));
-        return !IsAgreeing(term, asked.Year) ? Rulebook.GoalTime
-            : text is null ? Rulebook.AssessmentText
-            : proof is null ? Rulebook.TaskProof
-            : await database.First<long>(count) >= Most ? Rulebook.GoalsMost
+        return !IsAgreeing(term, asked.Year) ? SecretaryFileRefusals.GoalTime
+            : text is null ? AssessmentRefusals.Text
+            : proof is null ? TaskRefusals.Proof
+            : await database.First<long>(count) >= Most ? SecretaryFileRefusals.GoalsMost
             : Tell(term, by).Audit(SecretaryFileActions.Goal, member, id).Must(Proposed(id, term, asked.Year, text, proof, by.Member, now));
     });
 
@@ -59,9 +59,9 @@ public sealed class Goals(CommandRunner commands, HubDatabase database, FileTerm
 
         var text = Oversight.Text(asked.Text);
         var refusal = asked.Step is not { } step ? Rulebook.Invalid
-            : goal.Version != asked.Version ? Rulebook.AssessmentSecond
+            : goal.Version != asked.Version ? AssessmentRefusals.Second
             : Ask(by, goal, term, step)
-                ?? (step is GoalStep.Mark or GoalStep.Reply && text is null ? Rulebook.AssessmentText : step == GoalStep.Mark && asked.Mark is null ? Rulebook.Invalid : null);
+                ?? (step is GoalStep.Mark or GoalStep.Reply && text is null ? AssessmentRefusals.Text : step == GoalStep.Mark && asked.Mark is null ? Rulebook.Invalid : null);
         Sql same = $"where id = {id} and version = {goal.Version}";
         var changes = Tell(term, by).Audit(SecretaryFileActions.Goal, goal.Member, $"{id} {asked.Step}");
         return refusal is not null ? refusal : asked.Step switch
@@ -101,11 +101,11 @@ public sealed class Goals(CommandRunner commands, HubDatabase database, FileTerm
         var (isOwn, isAgreed) = (by.Member == goal.Member, goal.AgreedBy is not null);
         return step switch
         {
-            GoalStep.Agree => isAgreed ? Rulebook.GoalStage : isOwn == (goal.ProposedBy == goal.Member) ? Rulebook.GoalParty : IsAgreeing(term, goal.Year) ? null : Rulebook.GoalTime,
-            GoalStep.Withdraw => isAgreed ? Rulebook.GoalStage : null,
-            GoalStep.Mark => isOwn ? Rulebook.GoalParty : !isAgreed || goal.Mark is not null ? Rulebook.GoalStage
-                : Today >= new DateOnly(goal.Year, 12, 1) && Today < new DateOnly(goal.Year + 1, 2, 1) ? null : Rulebook.GoalTime,
-            _ => !isOwn ? Rulebook.GoalParty : goal is { Mark: not null, Reply: null } ? null : Rulebook.GoalStage,
+            GoalStep.Agree => isAgreed ? SecretaryFileRefusals.GoalStage : isOwn == (goal.ProposedBy == goal.Member) ? SecretaryFileRefusals.GoalParty : IsAgreeing(term, goal.Year) ? null : SecretaryFileRefusals.GoalTime,
+            GoalStep.Withdraw => isAgreed ? SecretaryFileRefusals.GoalStage : null,
+            GoalStep.Mark => isOwn ? SecretaryFileRefusals.GoalParty : !isAgreed || goal.Mark is not null ? SecretaryFileRefusals.GoalStage
+                : Today >= new DateOnly(goal.Year, 12, 1) && Today < new DateOnly(goal.Year + 1, 2, 1) ? null : SecretaryFileRefusals.GoalTime,
+            _ => !isOwn ? SecretaryFileRefusals.GoalParty : goal is { Mark: not null, Reply: null } ? null : SecretaryFileRefusals.GoalStage,
         };
     }
 

@@ -15,8 +15,8 @@ public sealed class SecretaryFileService(
         var text = PlainText.Clean(asked.Text, lines: true);
         return refusal is not null ? refusal
             : held.All(static it => it.Role != Role.Secretary) || asked.Part is null ? Rulebook.Invalid
-            : !files.IsDrafted(asked.Year) ? Rulebook.DebriefEarly
-            : text.Length > 0 && Oversight.Text(text) is null ? Rulebook.AssessmentText
+            : !files.IsDrafted(asked.Year) ? SecretaryFileRefusals.DebriefEarly
+            : text.Length > 0 && Oversight.Text(text) is null ? AssessmentRefusals.Text
             : new Changes().Tell(member, Oversight.Notice, held[0].Node).Must($"""
                 insert into debrief_part (member, year, part, text, at) values ({member}, {asked.Year}, {asked.Part}, {text}, {now})
                 on conflict (member, year, part) do update set text = excluded.text, at = excluded.at
@@ -34,9 +34,9 @@ public sealed class SecretaryFileService(
         var id = Ids.New("fo-");
         return refusal is not null ? refusal
             : asked.Figure is null ? Rulebook.Invalid
-            : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path) ? Rulebook.ObjectionAtRoot
-            : Oversight.Text(asked.Text) is not { } text ? Rulebook.AssessmentText
-            : (await files.Objections($"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null")).Count > 0 ? Rulebook.ObjectionOpen
+            : held[^1] is { Role: Role.Secretary } last && Rights.IsRoot(last.Path) ? SecretaryFileRefusals.ObjectionAtRoot
+            : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
+            : (await files.Objections($"j.member = {member} and j.year = {asked.Year} and j.figure = {asked.Figure} and j.answered_at is null")).Count > 0 ? SecretaryFileRefusals.ObjectionOpen
             : Oversight.Tell([held[^1].Node]).Audit(SecretaryFileActions.Object, member, $"{id} {asked.Figure}").Must($"""
                 insert into file_objection (id, member, node, year, figure, text, at, due_at)
                 values ({id}, {member}, {held[^1].Node}, {asked.Year}, {asked.Figure}, {text}, {now}, {workingDays.EndOf(now, AnswerDays)}) on conflict do nothing
@@ -45,10 +45,10 @@ public sealed class SecretaryFileService(
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerObjection asked) => commands.Run(by.Member, asked.RequestId, $"answer {id}", async now =>
         await files.Objections($"j.id = {id}") is not [var it] || (await terms.Of(by, it.Member)).All(term => term.Node != it.Node) ? Rulebook.NotFound
-        : it.Member == by.Member ? Rulebook.SuperiorOnly
-        : it.Answer is not null ? Rulebook.AssessmentSecond
-        : await Entered(by, it) ? Rulebook.ObjectionEntered
-        : Oversight.Text(asked.Text) is not { } text ? Rulebook.AssessmentText
+        : it.Member == by.Member ? RightRefusals.SuperiorOnly
+        : it.Answer is not null ? AssessmentRefusals.Second
+        : await Entered(by, it) ? SecretaryFileRefusals.ObjectionEntered
+        : Oversight.Text(asked.Text) is not { } text ? AssessmentRefusals.Text
         : Oversight.Tell([it.Node], it.Member).Audit(SecretaryFileActions.Answer, it.Member, id)
             .Must($"update file_objection set answer = {text}, answered_by = {by.Member}, answered_at = {now} where id = {id} and answered_at is null"));
 
@@ -114,7 +114,7 @@ public sealed class SecretaryFileService(
     private async Task<(Refusal? Refusal, FileTerm[] Held)> Own(Actor by, string member, int year)
     {
         var all = await terms.Of(by, member);
-        return all.Length == 0 ? (Rulebook.NotFound, []) : member != by.Member ? (Rulebook.FileOwnOnly, [])
+        return all.Length == 0 ? (Rulebook.NotFound, []) : member != by.Member ? (SecretaryFileRefusals.FileOwnOnly, [])
             : files.Years(all).Contains(year) ? (null, files.In(all, year)) : (Rulebook.Invalid, []);
     }
 }

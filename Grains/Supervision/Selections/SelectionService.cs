@@ -18,13 +18,13 @@ public sealed class SelectionService(
     {
         var (id, today) = (Ids.New("sl-"), calendar.DateOf(now));
         return await registry.One(asked.Enterprise) is not { } enterprise || !Rights.IsOfficerOf(by, enterprise.NodePath) ? Rulebook.NotFound
-            : !Parties.IsAbove(by, enterprise.NodePath) ? Rulebook.SuperiorOnly
-            : enterprise.State != EnterpriseState.Active ? Rulebook.EnterpriseEnded
-            : !HasOrganisation(enterprise) ? Rulebook.SelectionOrganisation
-            : Typed.Line(asked.Title) is not { } title || Typed.Text(asked.Text) is not { } text ? Rulebook.SelectionPost
-            : asked.LastDay is not { } last || last < today.AddDays(PublicDaysLeast) || last > today.AddDays(PublicDaysMost) ? Rulebook.SelectionDays
-            : ClassRules.Clean(asked.Questions ?? []) is not { } questions || QuizRules.AskReady(questions) is not null ? Rulebook.StudyQuestion
-            : await store.Where($"s.enterprise = {enterprise.Id} and s.state in ('Open', 'Chosen')", 1) is not [] ? Rulebook.SelectionRunning
+            : !Parties.IsAbove(by, enterprise.NodePath) ? RightRefusals.SuperiorOnly
+            : enterprise.State != EnterpriseState.Active ? EnterpriseRefusals.Ended
+            : !HasOrganisation(enterprise) ? SelectionRefusals.Organisation
+            : Typed.Line(asked.Title) is not { } title || Typed.Text(asked.Text) is not { } text ? SelectionRefusals.Post
+            : asked.LastDay is not { } last || last < today.AddDays(PublicDaysLeast) || last > today.AddDays(PublicDaysMost) ? SelectionRefusals.Days
+            : ClassRules.Clean(asked.Questions ?? []) is not { } questions || QuizRules.AskReady(questions) is not null ? StudyRefusals.Question
+            : await store.Where($"s.enterprise = {enterprise.Id} and s.state in ('Open', 'Chosen')", 1) is not [] ? SelectionRefusals.Running
             : Parties.Tell([by.Member, .. await parties.Above(enterprise.NodePath, null, now)], id).Audit(SelectionActions.Open, enterprise.Id, id).Answer(id).Must($"""
                 insert into selection (id, enterprise, title, text, questions, pass_mark, at, closes_at, state)
                 values ({id}, {enterprise.Id}, {title}, {text}, {(questions.Length == 0 ? "" : JsonSerializer.Serialize(questions))}, {(await policies.At(now)).PassMark}, {now},
@@ -38,10 +38,10 @@ public sealed class SelectionService(
     public Task<Refusal?> Name(Actor by, string id, NameExaminer asked) => ByCommittee(by, id, asked.RequestId, $"examiner {asked.Part} {asked.Member}", async (it, now) =>
     {
         string? Examiner(ScorePart part) => part == asked.Part ? asked.Member : it.Examiner(part);
-        return it.State != SelectionState.Open ? Rulebook.SelectionStep
+        return it.State != SelectionState.Open ? SelectionRefusals.Step
             : asked.Part is not (ScorePart.First or ScorePart.Second or ScorePart.Third) ? Rulebook.Invalid
             : await organisation.Actor(asked.Member ?? "", default) is not { } examiner || Rights.AskPersonnel(by, examiner.Path) is not null ? Rulebook.NotFound
-            : it.PartOf(examiner.Member) is not null || await store.HasEntered(examiner.Member, id) ? Rulebook.SelectionExaminer
+            : it.PartOf(examiner.Member) is not null || await store.HasEntered(examiner.Member, id) ? SelectionRefusals.Examiner
             : (await store.Step(it, null, now)).Then(Parties.Call(examiner.Member, id, now)).Audit(SelectionActions.Examiner, id, examiner.Member).Must($"""
                 update selection set first_examiner = {Examiner(ScorePart.First)}, second_examiner = {Examiner(ScorePart.Second)}, third_examiner = {Examiner(ScorePart.Third)},
                     examiners_at = {now}
@@ -52,35 +52,35 @@ public sealed class SelectionService(
     /// <summary>The score of a test on paper.</summary>
     public Task<Refusal?> Mark(Actor by, string id, GiveScore asked) => ByCommittee(by, id, asked.RequestId, $"mark {asked.Application}", async (it, now) =>
         await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
-        : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? Rulebook.SelectionStep
+        : application.StageIn(it) != CandidateStage.Test || it.Questions.Length > 0 ? SelectionRefusals.Step
         : await Score(by, it, application, ScorePart.Test, asked.Score, now));
 
     /// <summary>An examiner's score. It is final, because afterwards the other's may be seen.</summary>
     public Task<Refusal?> Examine(Actor by, string id, GiveScore asked) => commands.Run(by.Member, asked.RequestId, $"{id} examine {asked.Application}", async now =>
         await store.One(id) is not { } it || it.PartOf(by.Member) is not { } part || await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
-        : !application.Awaits(it, by.Member) ? Rulebook.SelectionStep
+        : !application.Awaits(it, by.Member) ? SelectionRefusals.Step
         : await Score(by, it, application, part, asked.Score, now));
 
     public Task<Refusal?> Answer(Actor by, string id, AnswerScoreDispute asked) => ByCommittee(by, id, asked.RequestId, $"dispute {asked.Application} {asked.Part}", async (it, now) =>
         await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
-        : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == asked.Part) is not { IsDisputed: true } score ? Rulebook.SelectionStep
-        : score.GivenBy == by.Member ? Rulebook.SelectionOwnScore
-        : Typed.Text(asked.Text) is not { } text ? Rulebook.ContactText
-        : asked.Score is < 0 or > 100 ? Rulebook.SelectionScore
+        : application.ScoresFor(it, by.Member).FirstOrDefault(given => given.Part == asked.Part) is not { IsDisputed: true } score ? SelectionRefusals.Step
+        : score.GivenBy == by.Member ? SelectionRefusals.OwnScore
+        : Typed.Text(asked.Text) is not { } text ? ContactRefusals.Text
+        : asked.Score is < 0 or > 100 ? SelectionRefusals.Score
         : (await store.Step(it, null, now)).Then(Call(application, now)).Audit(SelectionActions.Dispute, id, application.Id)
             .Must($"update selection_dispute set answer = {text}, answered_by = {by.Member}, answered_at = {now} where application = {application.Id} and part = {score.Part}")
             .Must($"update selection_score set score = {asked.Score ?? score.Score} where application = {application.Id} and part = {score.Part}"));
 
     public Task<Refusal?> Decide(Actor by, string id, DecideCandidate asked) => ByCommittee(by, id, asked.RequestId, $"decide {asked.Application} {asked.Yes}", async (it, now) =>
         await store.Application(it, asked.Application) is not { } application ? Rulebook.NotFound
-        : application.CommitteeYes is not null || !IsShortlisted(it, application) ? Rulebook.SelectionStep
+        : application.CommitteeYes is not null || !IsShortlisted(it, application) ? SelectionRefusals.Step
         : (await store.Step(it, application.Member, now)).Audit(SelectionActions.Decide, id, application.Id)
             .Must($"update selection_application set committee_yes = {asked.Yes} where id = {application.Id}"));
 
     public Task<Refusal?> Choose(ChooseCandidate asked) => contacts.Run(asked, asked.RequestId, $"choose {asked.Application} {asked.Yes}", async (contact, now) =>
         await store.Where($"s.enterprise = {contact.Enterprise} and s.state = 'Open'", 1) is not [var it]
         || await store.Application(it, asked.Application) is not { } application || !IsShortlisted(it, application) ? Rulebook.NotFound
-        : application.EnterpriseYes is not null ? Rulebook.SelectionStep
+        : application.EnterpriseYes is not null ? SelectionRefusals.Step
         : (await store.Step(it, application.Member, now)).Audit(SelectionActions.Decide, it.Node, application.Id)
             .Must($"update selection_application set enterprise_yes = {asked.Yes} where id = {application.Id}"));
 
@@ -89,17 +89,17 @@ public sealed class SelectionService(
     {
         var applications = await store.Applications($"a.selection = {id} and a.withdrawn_at is null");
         var chosen = Array.Find(applications, one => one.Id == asked.Application);
-        var refusal = it.State is SelectionState.Done or SelectionState.Closed ? Rulebook.SelectionStep
+        var refusal = it.State is SelectionState.Done or SelectionState.Closed ? SelectionRefusals.Step
             : asked.Application is null ? null
-            : now < it.ClosesAt ? Rulebook.SelectionPublic
-            : !it.IsRunning ? Rulebook.EnterpriseEnded
-            : chosen?.StageIn(it) != CandidateStage.Agreed ? Rulebook.SelectionYeses
+            : now < it.ClosesAt ? SelectionRefusals.Public
+            : !it.IsRunning ? EnterpriseRefusals.Ended
+            : chosen?.StageIn(it) != CandidateStage.Agreed ? SelectionRefusals.Yeses
             : asked.Result is not (SelectionResult.Appointment or SelectionResult.Candidacy) ? Rulebook.Invalid
-            : asked is { Result: SelectionResult.Appointment, Years: null or < OfficeService.YearsLeast or > OfficeService.YearsMost } ? Rulebook.OfficeTerm
+            : asked is { Result: SelectionResult.Appointment, Years: null or < OfficeService.YearsLeast or > OfficeService.YearsMost } ? OfficeRefusals.Term
             : null;
         if (refusal is not null || Typed.Text(asked.Answer) is not { } answer)
         {
-            return refusal ?? Rulebook.ContactText;
+            return refusal ?? ContactRefusals.Text;
         }
 
         var ended = it with { Result = chosen is null ? null : asked.Result, Years = asked.Years ?? 0 };
@@ -112,7 +112,7 @@ public sealed class SelectionService(
     });
 
     public Task<Refusal?> Install(Actor by, string id, InstallChosen asked) => ByCommittee(by, id, asked.RequestId, "install", async (it, now) =>
-        it.State != SelectionState.Chosen || await store.Application(it, it.Chosen) is not { } chosen ? Rulebook.SelectionStep
+        it.State != SelectionState.Chosen || await store.Application(it, it.Chosen) is not { } chosen ? SelectionRefusals.Step
         : (await store.Step(it, chosen.Member, now)).Must($"update selection set state = 'Done' where id = {id}").Then(await Install(by, it, chosen, chosen.Member ?? asked.Member, now)));
 
     /// <summary>The test and the examiners are behind them, and they are still in.</summary>
@@ -125,11 +125,11 @@ public sealed class SelectionService(
         if (await organisation.Actor(member ?? "", default) is not { } person || !person.Path.StartsWith(it.Path, StringComparison.Ordinal)
             || (chosen.Member is null && person.Name != chosen.Name))
         {
-            return Rulebook.SelectionRoster;
+            return SelectionRefusals.Roster;
         }
 
         var changes = new Changes().Audit(SelectionActions.Install, it.Node, person.Member).Must($"update selection_application set member = {person.Member} where id = {chosen.Id}");
-        return person.Member == by.Member ? Rulebook.SelectionSelf
+        return person.Member == by.Member ? SelectionRefusals.Self
             : it.Result == SelectionResult.Appointment ? changes.Then(await offices.Appointment(by, it.Node, new Appoint(null, person.Member, Role.Secretary, it.Years, $"双荐双考双选：{it.Title}"), now))
             : Rights.Ask(person.Category, person.Relation, Right.Stand) is { } refusal ? refusal
             : await database.First<string>($"select id from election where node = {it.Node} and stage not in ('Confirmed', 'Cancelled')") is { } election
@@ -137,7 +137,7 @@ public sealed class SelectionService(
             : changes;
     }
 
-    private async Task<Changes> Score(Actor by, Selection it, Application application, ScorePart part, int score, DateTimeOffset now) => score is < 0 or > 100 ? Rulebook.SelectionScore
+    private async Task<Changes> Score(Actor by, Selection it, Application application, ScorePart part, int score, DateTimeOffset now) => score is < 0 or > 100 ? SelectionRefusals.Score
         : (await store.Step(it, application.Member, now)).Audit(SelectionActions.Score, it.Id, application.Id).Must(SelectionStore.Score(application.Id, part, score, by.Member, now));
 
     private static Changes Call(Application application, DateTimeOffset now) => application.Member is { } member ? Parties.Call(member, application.Selection, now) : new Changes();

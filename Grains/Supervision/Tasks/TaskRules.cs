@@ -9,13 +9,13 @@ internal static class TaskRules
 
     public static Refusal? Ask(Actor by, Measure it, MeasureStep step, Holders held) => step switch
     {
-        MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? Rulebook.TaskOwnerOnly
-            : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null : Rulebook.TaskStage,
-        MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? Rulebook.TaskOwnAccount
-            : !held.Holds(by, it.BookPath, it.BookRole) && !StandsIn(by, it, held) ? Rulebook.IssuerOnly
-            : it.State == MeasureState.HandedIn ? null : Rulebook.TaskStage,
-        _ => !held.Holds(by, it.BookPath, it.BookRole) ? Rulebook.IssuerOnly
-            : it.State == MeasureState.Open ? null : Rulebook.TaskStage,
+        MeasureStep.HandIn => !held.Holds(by, it.Path, it.Role) ? TaskRefusals.OwnerOnly
+            : it is { State: MeasureState.Open, Proof: ProofKind.Account } ? null : TaskRefusals.Stage,
+        MeasureStep.Accept or MeasureStep.Return => it.HandedInBy == by.Member ? TaskRefusals.OwnAccount
+            : !held.Holds(by, it.BookPath, it.BookRole) && !StandsIn(by, it, held) ? TaskRefusals.IssuerOnly
+            : it.State == MeasureState.HandedIn ? null : TaskRefusals.Stage,
+        _ => !held.Holds(by, it.BookPath, it.BookRole) ? TaskRefusals.IssuerOnly
+            : it.State == MeasureState.Open ? null : TaskRefusals.Stage,
     };
 
     /// <summary>The issuer's own account is for the others who keep the files there or above.</summary>

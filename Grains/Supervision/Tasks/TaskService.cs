@@ -18,8 +18,8 @@ public sealed class TaskService(
         var id = Ids.New("tb-");
         var post = by.Offices.Where(it => it.Node == node && Rights.AskPersonnel(by with { Offices = [it] }, it.Path) is null).MinBy(static it => it.Role);
         return await oversight.Open(by, node) is null ? Rulebook.NotFound
-            : post is null ? Rulebook.PersonnelOnly
-            : Oversight.Text(asked.Title, lines: false) is not { } title ? Rulebook.AssessmentText
+            : post is null ? RightRefusals.PersonnelOnly
+            : Oversight.Text(asked.Title, lines: false) is not { } title ? AssessmentRefusals.Text
             : new Changes().Must(Opened(id, node, post.Role, title, now)).Audit(TaskActions.Open, node, id).Answer(id);
     });
 
@@ -27,7 +27,7 @@ public sealed class TaskService(
     public Task<CommandOutcome> Add(Actor by, string id, AddMeasures asked) => commands.RunFor(by.Member, asked.RequestId, $"measures {id}", async now =>
     {
         var (forbidden, book) = await Issued(by, id);
-        if ((forbidden ?? (asked.Measures is not { Length: > 0 } ? Rulebook.Invalid : asked.Measures.Length > MeasuresMost ? Rulebook.TaskBookSize : null)) is { } refusal)
+        if ((forbidden ?? (asked.Measures is not { Length: > 0 } ? Rulebook.Invalid : asked.Measures.Length > MeasuresMost ? TaskRefusals.BookSize : null)) is { } refusal)
         {
             return refusal;
         }
@@ -43,7 +43,7 @@ public sealed class TaskService(
         MeasurePlan[] plans = [.. asked.Measures!.Select(Clean).Where(it => taken.Add((it.Area!, it.Task!, it.Title!, it.Lead!.Node, it.Lead.Role)))];
         if (known.Length + plans.Length > MeasuresMost)
         {
-            return Rulebook.TaskBookSize;
+            return TaskRefusals.BookSize;
         }
 
         var begun = await proofs.Begin(plans.Select(it => (proofs.Parse(it.Proof)!, tasks.ScopeOf(it.Lead!.Node, nodes[it.Lead.Node], now, it.Deadline!.Value))));
@@ -67,9 +67,9 @@ public sealed class TaskService(
 
         var (text, moves) = (Oversight.Text(asked.Text), asked.Step == MeasureStep.Move);
         var refusal = asked.Step is not { } step ? Rulebook.Invalid
-            : it.Version != asked.Version ? Rulebook.AssessmentSecond
+            : it.Version != asked.Version ? AssessmentRefusals.Second
             : TaskRules.Ask(by, it, TaskQueries.StateOf(it, (await tasks.Evidence([it]))[0]), step, await holders.Of([it.Path, it.BookPath]))
-                ?? (text is null && step != MeasureStep.Accept ? Rulebook.AssessmentText
+                ?? (text is null && step != MeasureStep.Accept ? AssessmentRefusals.Text
                 : !moves ? null : AskDeadline(asked.Day, calendar.DateOf(now)) ?? (asked.Day == it.Deadline ? Rulebook.Invalid : null));
         if (refusal is not null)
         {
@@ -97,7 +97,7 @@ public sealed class TaskService(
     /// <summary>The book, for the one who holds the post that issued it.</summary>
     public async Task<(Refusal? Refusal, TaskBook? Book)> Issued(Actor by, string id) =>
         await tasks.Book(id) is not { } book || !Oversight.Reads(by, book.Path) || await oversight.Node(book.Node) is null ? (Rulebook.NotFound, null)
-        : (await holders.Of([book.Path])).Holds(by, book.Path, book.Role) ? (null, book) : (Rulebook.IssuerOnly, null);
+        : (await holders.Of([book.Path])).Holds(by, book.Path, book.Role) ? (null, book) : (TaskRefusals.IssuerOnly, null);
 
     void INodeEnds.Merges(Changes changes, string node, string into, TreeEvent change) => changes
         .May($"update task_book set node = {into} where node = {node}")
@@ -128,11 +128,11 @@ public sealed class TaskService(
 
     /// <param name="nodes">The paths of the organisations that may be named.</param>
     internal Refusal? Ask(MeasurePlan? it, IReadOnlyDictionary<string, string> nodes, DateOnly today) =>
-        it is null || Clean(it) is not { Area: not null, Task: not null, Title: not null } ? Rulebook.AssessmentText
-        : it.Support?.Length > SupportMost || !PostsOf(it).All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role)) ? Rulebook.TaskPost
-        : AskDeadline(it.Deadline, today) ?? (proofs.Parse(it.Proof) is null ? Rulebook.TaskProof : null);
+        it is null || Clean(it) is not { Area: not null, Task: not null, Title: not null } ? AssessmentRefusals.Text
+        : it.Support?.Length > SupportMost || !PostsOf(it).All(post => post is { Node: not null } && nodes.ContainsKey(post.Node) && Rights.IsOfficer(post.Role)) ? TaskRefusals.Post
+        : AskDeadline(it.Deadline, today) ?? (proofs.Parse(it.Proof) is null ? TaskRefusals.Proof : null);
 
-    private static Refusal? AskDeadline(DateOnly? day, DateOnly today) => day >= today && day <= today.AddYears(YearsMost) ? null : Rulebook.DeadlinePast;
+    private static Refusal? AskDeadline(DateOnly? day, DateOnly today) => day >= today && day <= today.AddYears(YearsMost) ? null : TaskRefusals.DeadlinePast;
 
     private static IEnumerable<TaskPost?> PostsOf(MeasurePlan? it) => [it?.Lead, .. it?.Support ?? []];
 

@@ -69,7 +69,7 @@ public sealed class TaskSheet(HubDatabase database, TaskService tasks, Proofs pr
             plans.Add(Plan(row, plans.LastOrDefault(), units, reading));
             if (reading.Problems.Count == before && tasks.Ask(plans[^1], paths, calendar.DateOf(clock.Now())) is { } wrong)
             {
-                var field = wrong == Rulebook.DeadlinePast ? Deadline : wrong == Rulebook.TaskProof ? Evidence : null;
+                var field = wrong == TaskRefusals.DeadlinePast ? Deadline : wrong == TaskRefusals.Proof ? Evidence : null;
                 reading.Problems.Add(new TableProblem(row.Line, wrong.Rule, wrong.Zh, wrong.En) { Field = field?.Id });
             }
         }
@@ -78,7 +78,7 @@ public sealed class TaskSheet(HubDatabase database, TaskService tasks, Proofs pr
         var problems = reading.OrderedProblems();
         if (write && problems is [{ Kind: "too-many" or "empty" or "headings" or "column-missing" } first, ..])
         {
-            return (first.Kind == "too-many" ? Rulebook.TaskBookSize : first.Refusing(Rulebook.TaskFile), null);
+            return (first.Kind == "too-many" ? TaskRefusals.BookSize : first.Refusing(TaskRefusals.File), null);
         }
 
         if (problems.Count > 0 || !write)

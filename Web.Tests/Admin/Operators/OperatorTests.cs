@@ -120,16 +120,16 @@ public sealed class OperatorTests(HubServer hub) : IDisposable
 
         Assert.Null(await Accounts.Add("甲甲", [Duty.System], ""));
         Assert.Null(await Accounts.Add("乙乙", [Duty.Security, Duty.Audit], ""));
-        Assert.Equal(Rulebook.OperatorThree, await Accounts.Separate(on: true));
+        Assert.Equal(OperatorRefusals.Three, await Accounts.Separate(on: true));
         Assert.Null(await Accounts.SetDuties("乙乙", [Duty.Security]));
-        Assert.Equal(Rulebook.OperatorThree, await Accounts.Separate(on: true));
+        Assert.Equal(OperatorRefusals.Three, await Accounts.Separate(on: true));
         Assert.Null(await Accounts.Add("丙丙", [Duty.Audit], ""));
 
         Assert.Null(await Accounts.Separate(on: true));
 
         Refusal?[] refusals = [await Accounts.SetDuties("甲甲", [Duty.System, Duty.Audit]), await Accounts.Add("丁丁", [Duty.System, Duty.Audit], "")];
         Assert.Null(await Accounts.Separate(on: false));
-        Assert.All(refusals, static it => Assert.Equal(Rulebook.OperatorThree, it));
+        Assert.All(refusals, static it => Assert.Equal(OperatorRefusals.Three, it));
     }
 
     [Fact]

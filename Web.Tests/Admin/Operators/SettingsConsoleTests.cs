@@ -105,7 +105,7 @@ public sealed class SettingsConsoleTests(HubServer hub)
     public async Task The_console_cannot_change_whose_word_signs_members_in(string key)
     {
         using var wang = await hub.OperatorAsync(Duty.System);
-        Assert.Equal(Rulebook.SettingLocked.Rule, (await SaveAsync(wang, (key, "https://mine.example.cn"))).Rule);
+        Assert.Equal(SettingRefusals.Locked.Rule, (await SaveAsync(wang, (key, "https://mine.example.cn"))).Rule);
     }
 
     [Fact]

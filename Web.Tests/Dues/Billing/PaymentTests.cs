@@ -76,7 +76,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         Assert.True(await Bank.CallBack(await Bank.Pay(order)));
         Assert.True((await OwnAsync()).Receipts is [{ Number: 1, Fen: 50_00, Capitals: "伍拾元整", Name: "顾心萱", Branch: "一支部" }]);
         var everything = new MakeFundEntry(NewId(), FundKind.Spend, FundSource.Dues, FundAccount.Materials, 50_00, "买书", "发票", June);
-        Assert.Equal(Rulebook.FundsShort, (await _scene.MakeAsync(Books, everything)).Refusal);
+        Assert.Equal(FundsRefusals.Short, (await _scene.MakeAsync(Books, everything)).Refusal);
 
         _scene.SetClock("2026-06-11 10:00");
         Done(await FetchAsync());
@@ -181,7 +181,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
     {
         var first = await Bank.Pay(await OrderAsync(PayChannel.WeChat, PaymentFault.CallbackLost));
         Bank.SetFaults([PaymentFault.Down]);
-        Assert.Equal(Rulebook.DuesProvider, (await PlaceAsync(PayChannel.Alipay)).Item1);
+        Assert.Equal(DuesRefusals.Provider, (await PlaceAsync(PayChannel.Alipay)).Item1);
         Bank.SetFaults([]);
         Assert.Equal(new Checkout(first.Id, null), (await PlaceAsync(PayChannel.Alipay)).Item2);
     }
@@ -192,7 +192,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         using var http = new HttpClient { BaseAddress = paying.Providers };
         (await http.PostAsync("/faults", HubCaller.Json("""{"payments":["createUnanswered"],"orders":1}"""))).EnsureSuccessStatusCode();
         var before = Bank.Orders.Count;
-        Assert.Equal(Rulebook.DuesProvider, (await PlaceAsync(PayChannel.Wallet)).Item1);
+        Assert.Equal(DuesRefusals.Provider, (await PlaceAsync(PayChannel.Wallet)).Item1);
         Assert.NotNull((await PlaceAsync(PayChannel.Wallet)).Item2!.Url);
         Assert.Equal(before + 1, Bank.Orders.Count);
         Bank.SetFaults([PaymentFault.CallbackEarly]);
@@ -252,9 +252,9 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         _scene.SetClock("2026-06-30 12:00");
         var order = await Bank.Pay(await OrderAsync(PayChannel.Alipay, PaymentFault.StatementLate, state == StatementState.Differs ? PaymentFault.StatementFenOff : PaymentFault.StatementLineMissing));
         _scene.SetClock("2026-07-01 12:00");
-        Assert.Equal((Rulebook.DuesStatementLate, Rulebook.FundsStatements), (await FetchAsync(), await CloseJuneAsync()));
+        Assert.Equal((DuesRefusals.StatementLate, FundsRefusals.Statements), (await FetchAsync(), await CloseJuneAsync()));
         Bank.SetFaults([]);
-        Assert.Equal((null, Rulebook.FundsStatements), (await FetchAsync(), await CloseJuneAsync()));
+        Assert.Equal((null, FundsRefusals.Statements), (await FetchAsync(), await CloseJuneAsync()));
         Assert.Equal(state, Assert.Single((await _scene.WorklistAsync(Books.Finance)).Lines).State);
         await _scene.EnterAsync(Books, new(NewId(), FundKind.Adjust, Account: FundAccount.Bank, Subject: order.Id));
         Done(await CloseJuneAsync());
@@ -270,7 +270,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         var adjustment = await _scene.Get<FundService>().Make(Books.Finance, Books.Id, new(NewId(), FundKind.Adjust, Account: FundAccount.Bank, Memo: "漏记", Subject: order.Id));
         Assert.True(await _scene.Get<Statements>().Match(Books.Id, PayChannel.Wallet, June.AddDays(10), [new(order.Id, 50_00, 30)]));
         Assert.Equal(FundState.Refused, (await _scene.Funds.Entry(adjustment.Result))!.State);
-        Assert.Equal(Rulebook.FundsState, await _scene.SignAsync(Books.Secretary, adjustment.Result));
+        Assert.Equal(FundsRefusals.State, await _scene.SignAsync(Books.Secretary, adjustment.Result));
         var books = await _scene.BalancesAsync();
         Assert.Equal((49_70, 0), (books.On(FundAccount.Bank), books.On(FundAccount.Clearing)));
     }
@@ -295,7 +295,7 @@ public sealed class PaymentTests(PayingHub paying) : IClassFixture<PayingHub>, I
         _scene.SetClock("2026-06-30 23:50");
         var (id, then) = (await OrderAsync(PayChannel.WeChat, PaymentFault.PaidAfterClose, PaymentFault.CallbackLost), Bank.Now);
         _scene.SetClock("2026-07-01 10:00");
-        Assert.Equal(Rulebook.FundsUnclear, await CloseJuneAsync());
+        Assert.Equal(FundsRefusals.Unclear, await CloseJuneAsync());
         await _scene.Get<Orders>().QueryDue(PayChannel.WeChat);
         Done(await FetchAsync() ?? await CloseJuneAsync());
         var closed = await _scene.Get<Closing>().File(Books.Finance, Books.Id, June);

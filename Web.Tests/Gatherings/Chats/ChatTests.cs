@@ -113,17 +113,17 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
         await using var officer = await RoomClient.EnterAsync(_hub, Tenant.Officer, Branch);
         await using var member = await RoomClient.EnterAsync(_hub, Tenant.Member, Branch);
         var tomorrow = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds();
-        Assert.Equal(Rulebook.ChatNotice.Rule, Rule(await Post(member, new { clientId = Id(), text = "公告", until = tomorrow })));
+        Assert.Equal(ChatRefusals.Notice.Rule, Rule(await Post(member, new { clientId = Id(), text = "公告", until = tomorrow })));
         var notice = Seq(await Post(officer, new { clientId = Id(), text = "明晚七点半组织生活会", until = tomorrow }));
         var plain = Seq(await member.PostAsync(Id(), "好的"));
 
         Ok(await member.Hub.Ask("React", Branch, notice, RoomLimits.Received, true));
-        Assert.Equal(Rulebook.ReactEmoji.Rule, Rule(await officer.Hub.Ask("React", Branch, plain, RoomLimits.Received, true)));
+        Assert.Equal(PostRefusals.ReactEmoji.Rule, Rule(await officer.Hub.Ask("React", Branch, plain, RoomLimits.Received, true)));
         var counted = await officer.EntryAsync(e => e.TryGetProperty("r", out var r) && r.EnumerateArray().Any(c => c[0].GetInt64() == notice));
         Assert.Equal($"[[{notice},\"收到\",1]]", counted.GetProperty("r").ToString());
 
         Ok(await officer.Hub.Ask("Mute", Branch, Tenant.Member.Id, "刷屏"));
-        Assert.Equal(Rulebook.PostMuted.Rule, Rule(await member.PostAsync(Id(), "再说一句")));
+        Assert.Equal(PostRefusals.Muted.Rule, Rule(await member.PostAsync(Id(), "再说一句")));
         Ok(await officer.Hub.Ask("Mute", Branch, Tenant.Member.Id, null));
         Ok(await member.PostAsync(Id(), "再说一句"));
     }
@@ -137,7 +137,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
         Ok(await member.PostAsync(Id(), "旁边的话"));
         Ok(await member.Hub.Ask("Flag", Branch, wrong, "威胁人"));
 
-        Assert.Equal(Rulebook.FlagTarget.Rule, Rule(await officer.Hub.Ask("DismissFlags", Branch, wrong)));
+        Assert.Equal(ModerationRefusals.FlagTarget.Rule, Rule(await officer.Hub.Ask("DismissFlags", Branch, wrong)));
         using var below = await _hub.CallAsync(Tenant.Officer);
         Assert.Empty((await below.GetAsync($"/api/chats/{Branch}/flags")).Expect(HttpStatusCode.OK).Json.GetProperty("flags").EnumerateArray());
         using var above = await _hub.CallAsync(Tenant.OfficerAbove);
@@ -202,7 +202,7 @@ public sealed partial class ChatTests : IClassFixture<HubServer>
         // Another activation takes over: it has read only the last part.
         await _hub.Services.GetRequiredService<HubDatabase>().Execute($"update chat set fence = fence + 1 where id = {chat}");
 
-        Assert.Equal(Rulebook.PostMuted.Rule, Rule(await member.PostAsync(Id(), "能说吗")));
+        Assert.Equal(PostRefusals.Muted.Rule, Rule(await member.PostAsync(Id(), "能说吗")));
         Ok(await founder.Hub.Ask("Mute", chat, Tenant.Member.Id, null));
         Assert.Equal(first, Seq(await member.PostAsync(old, "第一句")));
         var reply = Seq(await Post(founder, new { clientId = Id(), text = "回第一句", replyTo = first }));

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
+using Grains.Registry;
 using Microsoft.Extensions.DependencyInjection;
 using Storage;
 using Web.Tests.Support;
@@ -81,14 +82,14 @@ public sealed partial class MeetingRecordTests
         hub.Clock.Advance(HubCalendar.Usual.LastMoment(Now, 30).AddMinutes(-1) - Now);
         var appealed = (await hub.SubmitAsync(id, new Appeal(await As(Member), first, "请再看看")))[0].At;
         hub.Clock.Advance(TimeSpan.FromMinutes(2));
-        Assert.Equal(Rulebook.AppealLate, await Try(id, new Appeal(await As(Member), second, "请再看看")));
+        Assert.Equal(ModerationRefusals.AppealLate, await Try(id, new Appeal(await As(Member), second, "请再看看")));
 
         var due = hub.Services.GetRequiredService<LateAppeals>().DueAt(appealed);
         await Wake<LateAppeals>(due.AddSeconds(-1));
         Assert.Equal((own + 1, above), await Desks());
         await Wake<LateAppeals>(due);
         Assert.Equal((own, above + 1), await Desks());
-        Assert.Equal(Rulebook.AppealAbove, await Try(id, new DecideAppeal(secretary, first, true, "")));
+        Assert.Equal(ModerationRefusals.AppealAbove, await Try(id, new DecideAppeal(secretary, first, true, "")));
         await hub.SubmitAsync(id, new DecideAppeal(await As(Above), first, true, ""));
 
         async Task<(int, int)> Desks() => (await Waiting(Secretary, "flags"), await Waiting(Above, "flags"));
@@ -159,8 +160,8 @@ public sealed partial class MeetingRecordTests
         await Come(id, Secretary, Other, Tenant.Spare);
         await Pass(id, TimeSpan.FromMinutes(11));
         await CloseAndSign(id);
-        await Dispute("absent", Rulebook.CorrectionSame.Rule);
-        await Dispute("late", Rulebook.CorrectionValue.Rule);
+        await Dispute("absent", CorrectionRefusals.Same.Rule);
+        await Dispute("late", CorrectionRefusals.Value.Rule);
 
         var dispute = (await Dispute("present")).Json.GetProperty("id");
         await Do(Secretary, $"/api/corrections/{dispute}/decide", new { requestId = Request, apply = true });
@@ -267,14 +268,14 @@ public sealed partial class MeetingRecordTests
     public async Task An_officer_from_above_neither_moves_nor_cancels_nor_signs_a_branchs_meeting(GatheringType type)
     {
         var planned = await Call(type, ahead: Tomorrow);
-        Assert.Equal(Rulebook.OfficerOnly, MeetingPapers.AskChange((await hub.Services.GetRequiredService<GatheringQueries>().One(planned))!, await As(Above)));
-        await Do(Above, $"{planned}/time", new { opensAt = Now.AddDays(2).ToUnixTimeMilliseconds() }, Rulebook.OfficerOnly.Rule);
-        await Do(Above, $"{planned}/cancel", new { reason = "另有安排" }, Rulebook.OfficerOnly.Rule);
+        Assert.Equal(RightRefusals.OfficerOnly, MeetingPapers.AskChange((await hub.Services.GetRequiredService<GatheringQueries>().One(planned))!, await As(Above)));
+        await Do(Above, $"{planned}/time", new { opensAt = Now.AddDays(2).ToUnixTimeMilliseconds() }, RightRefusals.OfficerOnly.Rule);
+        await Do(Above, $"{planned}/cancel", new { reason = "另有安排" }, RightRefusals.OfficerOnly.Rule);
         await Do(Secretary, $"{planned}/cancel", new { reason = "另有安排" });
 
         var held = await Call(type);
         await hub.SubmitAsync(held, new Close(await As(Secretary)));
-        await Do(Above, $"{held}/minutes", new { version = 1 }, Rulebook.OfficerOnly.Rule);
+        await Do(Above, $"{held}/minutes", new { version = 1 }, RightRefusals.OfficerOnly.Rule);
         await Do(Secretary, $"{held}/minutes", new { version = 1 });
     }
 

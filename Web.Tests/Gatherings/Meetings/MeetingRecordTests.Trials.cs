@@ -44,7 +44,7 @@ public sealed partial class MeetingRecordTests
         Assert.Equal(0, await Database.First<int>($"select count(*) from message where gathering = {id} and author is not null"));
         Assert.Equal("notHeld", (await Read(Member, id, "state")).GetString());
         Assert.Empty((await Read(Secretary, $"{id}/minutes", "versions")).EnumerateArray());
-        Assert.Equal(Rulebook.NotOpen, await Try(id, new Flag(await As(Other), said, "之后")));
+        Assert.Equal(GatheringRefusals.NotOpen, await Try(id, new Flag(await As(Other), said, "之后")));
         foreach (var page in new[] { "/api/today", "/api/attendance", "/api/desk", "/api/me/notices" })
         {
             Assert.DoesNotContain(id, (await Get(Secretary, page)).Expect(HttpStatusCode.OK).Text, StringComparison.Ordinal);

@@ -33,7 +33,7 @@ public sealed class SlipTests(HubServer hub) : IAsyncLifetime
         var invited = (await phone.SendAsync("/api/join/slip", new { code = code.ToLowerInvariant().Replace('-', ' ') }))
             .Expect(HttpStatusCode.OK);
         Assert.Equal($$"""{"name":"卢博","branch":"第{{_branch.Secretary.Serial}}支部","hasPhone":true}""", invited.Text);
-        (await AcceptAsync(phone, code, "lubo" + member.Phone)).Expect(HttpStatusCode.BadRequest, Rulebook.PasswordWeak.Rule);
+        (await AcceptAsync(phone, code, "lubo" + member.Phone)).Expect(HttpStatusCode.BadRequest, AccountRefusals.PasswordWeak.Rule);
         Assert.Equal(member.Id, (await AcceptAsync(phone, code)).Expect(HttpStatusCode.OK).Json.Text("member"));
         (await phone.GetAsync("/api/now")).Expect(HttpStatusCode.OK);
 

@@ -59,7 +59,7 @@ public sealed class SetupTests : IAsyncLifetime
         var candidates = (await CallAsync("candidates")).Expect(HttpStatusCode.OK).Json.GetProperty("people");
         Assert.Equal([("m-b", true), ("m-a", false)],
             candidates.EnumerateArray().Select(static it => (it.Text("member"), it.GetProperty("isNamed").GetBoolean())));
-        Assert.Equal(Rulebook.RightProbationary.Rule, (await FinishAsync("m-c")).Rule);
+        Assert.Equal(RightRefusals.Probationary.Rule, (await FinishAsync("m-c")).Rule);
         (await CallAsync("secretary", new { member = "m-b", password = "1234567890" })).Expect(HttpStatusCode.BadRequest, "password.weak");
         (await FinishAsync("m-b")).Expect(HttpStatusCode.NoContent);
         Assert.Equal(["secretary"], (await _browser.GetAsync("/api/me")).Json.Texts("offices", "role"));

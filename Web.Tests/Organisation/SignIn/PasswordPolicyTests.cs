@@ -33,7 +33,7 @@ public sealed class PasswordPolicyTests
     [InlineData("ren-li-zi-yuan-kq7")]
     [InlineData("人力资源人力资源26xq")]
     public void Name_phone_number_and_unit_are_no_password(string password) =>
-        Assert.Equal(Rulebook.PasswordPersonal, _policy.Advise(password, Member));
+        Assert.Equal(AccountRefusals.PasswordPersonal, _policy.Advise(password, Member));
 
     [Theory]
     [InlineData("1234567890", "password.pattern")]

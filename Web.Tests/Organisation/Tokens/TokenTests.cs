@@ -33,7 +33,7 @@ public sealed class TokenTests(HubServer hub)
         eager.Token = officer.Token;
         (await eager.PostAsync("/api/gatherings", TestGatherings.Body(id))).Expect(HttpStatusCode.Forbidden);
         (await summoner.PostAsync("/api/gatherings", TestGatherings.Body(id))).Expect(HttpStatusCode.Created);
-        (await eager.PostAsync($"/api/gatherings/{id}/messages", Said("到"))).Expect(HttpStatusCode.Conflict, Rulebook.NotInside.Rule);
+        (await eager.PostAsync($"/api/gatherings/{id}/messages", Said("到"))).Expect(HttpStatusCode.Conflict, GatheringRefusals.NotInside.Rule);
         eager.Bearer = "hub_unknown";
         (await eager.GetAsync("/api/me")).Expect(HttpStatusCode.Unauthorized, "token.unknown");
     }

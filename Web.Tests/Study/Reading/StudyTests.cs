@@ -39,7 +39,7 @@ public sealed partial class StudyTests(HubServer hub) : IClassFixture<HubServer>
         var item = await PublishAsync("还没有图");
         var (body, unused) = (await AddPictureAsync(item), await AddPictureAsync(item));
         (await member.GetAsync(PathOf(body))).Expect(HttpStatusCode.NotFound);
-        Assert.Equal(Rulebook.StudyPicture, await TryReleaseAsync(Moves.NewId("s-"), body));
+        Assert.Equal(StudyRefusals.Picture, await TryReleaseAsync(Moves.NewId("s-"), body));
 
         Assert.Null(await TryReleaseAsync(item, body));
         hub.Clock.Advance(CleanUp.Age + TimeSpan.FromMinutes(1));

@@ -30,7 +30,7 @@ public sealed class AuditRoutes : IRoutes
         string[] own = [.. DataRights.Audits(by).Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])];
         if (own.Length == 0)
         {
-            return Rulebook.DataAudit;
+            return RightRefusals.DataAudit;
         }
 
         if (kind is { Length: > KindMost } || (from is { } first && !Moments.Is(first)) || (to is { } last && !Moments.Is(last)))

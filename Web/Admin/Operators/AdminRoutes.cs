@@ -59,7 +59,7 @@ public sealed class AdminRoutes : IRoutes
 
         if (await accounts.Find(number, cancellation) is not { Member: var member })
         {
-            return Rulebook.AccountUnknown;
+            return AccountRefusals.Unknown;
         }
 
         var (state, ended) = await locks.Take(by, member, asked.Step);

@@ -24,7 +24,7 @@ public sealed class OperatorDesk(
         var (refused, account) = await CheckAsync(context, asked, static it => it.CodeUntil is not null);
         if (account is null)
         {
-            return refused!.Refusal == Rulebook.OperatorWrong ? Rulebook.OperatorFirstCode : refused;
+            return refused!.Refusal == OperatorRefusals.Wrong ? OperatorRefusals.FirstCode : refused;
         }
 
         return Authenticator.KeyOf(account.TotpSecret, "Hub", $"{account.Name}@{context.Request.Host.Host}");
@@ -32,9 +32,9 @@ public sealed class OperatorDesk(
 
     public async Task<Answer<Operator>> SignInAsync(HttpContext context, OperatorSignIn asked)
     {
-        if (asked.Next is { } next && (next == asked.Password ? Rulebook.PasswordSame : policy.Advise(next, null, asked.Name ?? "")) is { } advice)
+        if (asked.Next is { } next && (next == asked.Password ? AccountRefusals.PasswordSame : policy.Advise(next, null, asked.Name ?? "")) is { } advice)
         {
-            return Answers.Refused(Rulebook.PasswordWeak, "next", advice);
+            return Answers.Refused(AccountRefusals.PasswordWeak, "next", advice);
         }
 
         long? step = null;
@@ -46,7 +46,7 @@ public sealed class OperatorDesk(
 
         if (account.CodeUntil is not null && asked.Next is null)
         {
-            return Rulebook.PasswordMustChange;
+            return AccountRefusals.PasswordMustChange;
         }
 
         var token = SessionToken.Create();
@@ -72,7 +72,7 @@ public sealed class OperatorDesk(
         using var place = throttle.Place(address);
         if ((throttle.Count(address) ?? (place.IsAcquired ? throttle.Try(name, address, account?.Hash ?? "") : SignInThrottle.PlaceWait)) is { } wait)
         {
-            return (Answers.Refused(Rulebook.SignInTooMany, wait), null);
+            return (Answers.Refused(AccountRefusals.SignInTooMany, wait), null);
         }
 
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
@@ -83,20 +83,20 @@ public sealed class OperatorDesk(
 
         if (!passwords.Check(account?.Hash ?? "", asked.Password).Right || account!.CodeUntil <= clock.Now())
         {
-            return (Answers.Refused(Rulebook.OperatorWrong), null);
+            return (Answers.Refused(OperatorRefusals.Wrong), null);
         }
 
         // Somebody who has the password could guess the six digits from many addresses, so these tries are also counted together.
         if (throttle.Try(name, "anywhere", account.Hash) is { } guessing)
         {
-            return (Answers.Refused(Rulebook.SignInTooMany, guessing), null);
+            return (Answers.Refused(AccountRefusals.SignInTooMany, guessing), null);
         }
 
         if (!also(account))
         {
             // Not awaited: the time that it takes would tell that the password was right.
             sessions.NoteWrongCode(account).Ignore();
-            return (Answers.Refused(Rulebook.OperatorWrong), null);
+            return (Answers.Refused(OperatorRefusals.Wrong), null);
         }
 
         throttle.Right(name, address);

@@ -30,7 +30,7 @@ public sealed class OperatorHandler(IOptionsMonitor<AuthenticationSchemeOptions>
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Caller.OperatorScheme));
     }
 
-    protected override Task HandleChallengeAsync(AuthenticationProperties properties) => Answers.Write(Context, Rulebook.OperatorSignedOut);
+    protected override Task HandleChallengeAsync(AuthenticationProperties properties) => Answers.Write(Context, OperatorRefusals.SignedOut);
 
-    protected override Task HandleForbiddenAsync(AuthenticationProperties properties) => Answers.Write(Context, Rulebook.OperatorDuty);
+    protected override Task HandleForbiddenAsync(AuthenticationProperties properties) => Answers.Write(Context, OperatorRefusals.Duty);
 }

@@ -34,6 +34,6 @@ public sealed class CaseCodes(CaseService cases, CodeTries tries) : IFeature
     {
         var (party, wait) = await tries.Open(context, typed, code => cases.ByCode(code, context.RequestAborted));
         return party is not null && context.User.SignedIn() is { } member && await cases.HandsOutCodes(member, party.Id, context.RequestAborted)
-            ? (null, Answers.Refused(Rulebook.CaseCodeOfficer)) : (party, wait);
+            ? (null, Answers.Refused(CaseRefusals.CodeOfficer)) : (party, wait);
     }
 }

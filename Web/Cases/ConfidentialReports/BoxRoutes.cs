@@ -55,7 +55,7 @@ public sealed class BoxRoutes : IRoutes
         context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = DisclosureRules.PictureBytes;
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, cancellation);
-        return await Redraw(body.ToArray(), cancellation) is { } picture ? Answers.Done(await reports.AddPicture(receipt, picture.Jpeg)) : Rulebook.DisclosurePicture;
+        return await Redraw(body.ToArray(), cancellation) is { } picture ? Answers.Done(await reports.AddPicture(receipt, picture.Jpeg)) : DisclosureRefusals.Picture;
     }
 
     private static async Task<SmallPicture?> Redraw(byte[] bytes, CancellationToken cancellation)

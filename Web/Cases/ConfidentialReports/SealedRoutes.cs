@@ -73,7 +73,7 @@ public sealed class SealedRoutes : IRoutes
         using var reading = await context.RequestServices.GetRequiredService<ReaderKeys>()
             .Resume(context.Features.GetRequiredFeature<Acting>(), context.User.Session(), context.Request.Headers[TokenHeader]);
         context.Features.Set(reading);
-        return reading is null ? Answers.Refused(Rulebook.DisclosureLocked) : await next(call);
+        return reading is null ? Answers.Refused(DisclosureRefusals.Locked) : await next(call);
     }
 
     private static async Task<Answer<Unlocked>> Unlock(Passphrase asked, HttpContext context, ReaderKeys keys, DisclosureDesk reports)
@@ -81,7 +81,7 @@ public sealed class SealedRoutes : IRoutes
         var session = context.User.Session();
         if (await keys.Unlock(context.User.Member(), session, asked.Text ?? "") is not { } unlocked)
         {
-            return Rulebook.DisclosurePassphrase;
+            return DisclosureRefusals.Passphrase;
         }
 
         // Unlocking is the moment at which reports that have to move can be moved.
@@ -97,7 +97,7 @@ public sealed class SealedRoutes : IRoutes
         // The password has a cheaper hash, and passes through other hands and other systems.
         return text.EnumerateRunes().Count() < PassphraseLeast || policy.Advise(text, await members.Profile(member, cancellation)) is not null
             || passwords.Check((await accounts.Load(member, cancellation))?.Hash ?? "", text).Right
-            ? Rulebook.DisclosureWeak
+            ? DisclosureRefusals.Weak
             : Answers.Either(await keys.Set(member, context.User.Session(), text, asked.Proof, asked.Anew == true));
     }
 }

@@ -1,4 +1,5 @@
 using Grains.Cases;
+using Grains.Gatherings;
 using Grains.Organisation;
 using Web.Core;
 
@@ -18,7 +19,7 @@ public sealed class ConsultationMedia(ConsultationQueries consultations, IOrgani
 
         if (place.Draft && await consultations.Find(place.Id, cancellation) is null)
         {
-            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null ? Rulebook.ConsultationNoDesk : null;
+            return await consultations.Desk(member, clock.GetUtcNow(), cancellation) is null ? ConsultationRefusals.NoDesk : null;
         }
 
         return await IsPartyAsync(place.Id, member, cancellation) ? null : Rulebook.NotFound;
@@ -35,7 +36,7 @@ public sealed class ConsultationMedia(ConsultationQueries consultations, IOrgani
         && row.Width == picture.Width
         && row.Height == picture.Height
             ? null
-            : Rulebook.PostPicture;
+            : PostRefusals.Picture;
 
     private async Task<bool> IsPartyAsync(string consultation, string member, CancellationToken cancellation) =>
         await organisation.Actor(member, cancellation) is { } actor && await consultations.Open(actor, consultation, cancellation) is not null;

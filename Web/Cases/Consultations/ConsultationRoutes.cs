@@ -42,7 +42,7 @@ public sealed class ConsultationRoutes : IRoutes
         api.MapGet("/nodes/{id}/consultations", Figures);
 
         api.MapGet("/desk-duty", async Task<Answer<DeskDutyView>> (Acting by, DeskDuty duty, CancellationToken cancellation) =>
-            ConsultationQueries.DesksOf(by) is [] ? Rulebook.OfficerOnly : await duty.Read(by, cancellation));
+            ConsultationQueries.DesksOf(by) is [] ? RightRefusals.OfficerOnly : await duty.Read(by, cancellation));
         api.MapPost("/desk-duty/hours", async (SetDeskHours asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetHours(by, asked)));
         api.MapPost("/nodes/{id}/desk-rota", async (string id, SetDeskRota asked, Acting by, DeskDuty duty) => Answers.Done(await duty.SetRota(by, id, asked)));
     }
@@ -52,7 +52,7 @@ public sealed class ConsultationRoutes : IRoutes
     {
         var nodes = ConsultationQueries.DesksOf(by);
         return nodes.Length == 0
-            ? Rulebook.OfficerOnly
+            ? RightRefusals.OfficerOnly
             : new DeskConsultationsView(Limit(options), await consultations.OfDesk(nodes, by.Actor.Member, closed, cancellation), await consultations.LateBelow(by, clock.Now(), cancellation));
     }
 
@@ -120,7 +120,7 @@ public sealed class ConsultationRoutes : IRoutes
         string id, HttpContext context, NodeDoor door, ConsultationQueries consultations, IOptions<ConsultationOptions> options, TimeProvider clock,
         CancellationToken cancellation) =>
         await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
-        : Rights.AskDesk(place.Actor, id) is not null ? Rulebook.OfficerOnly
+        : Rights.AskDesk(place.Actor, id) is not null ? RightRefusals.OfficerOnly
         : await consultations.Figures(id, Days, clock.Now(), options.Value.FirstReplyLimit, cancellation);
 
     // A picture that is not the caller's own for this very consultation looks like one that does not exist.

@@ -20,7 +20,7 @@ public sealed class PeerRoutes : IRoutes
     }
 
     private static async Task<Answer<PeersView>> List(string? q, string? after, Acting by, PeerCards cards, Looks looks, CancellationToken cancellation) =>
-        await cards.List(by, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view ? Rulebook.PeerSecretaryOnly
+        await cards.List(by, q, int.TryParse(after, out var skip) ? Math.Max(0, skip) : 0, cancellation) is not { } view ? PeerRefusals.SecretaryOnly
         : view.Items.Length > 0 && await looks.NoteAsync(by.Actor.Member, PeerActions.Look, PeerCards.PostOf(by)!.Node, "") is { } refusal ? refusal
         : view;
 }

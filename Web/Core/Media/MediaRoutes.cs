@@ -67,7 +67,7 @@ public sealed class MediaRoutes : IRoutes
         }
         catch (MediaTooLargeException) when (chat)
         {
-            return Answers.Refused(Rulebook.ChatFull);
+            return Answers.Refused(MediaRefusals.ChatFull);
         }
     }
 

@@ -48,7 +48,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
             || !type.MediaType.Equals("multipart/form-data", StringComparison.OrdinalIgnoreCase)
             || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 and <= BoundaryMost } boundary)
         {
-            return Rulebook.MediaType;
+            return MediaRefusals.Type;
         }
 
         var reader = new MultipartReader(boundary.Value!, request.Body);
@@ -67,7 +67,7 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
 
         return File is not null ? Picture is null && Clip is null ? null : Rulebook.Invalid
             : Clip is not null
-            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? UploadLimits.VideoSeconds : UploadLimits.ClipSeconds) ? null : Rulebook.ClipSize
+            ? Picture is null && Seconds > 0 && Seconds <= (ClipKind == ClipKind.Video ? UploadLimits.VideoSeconds : UploadLimits.ClipSeconds) ? null : MediaRefusals.ClipSize
             : Picture is null ? Rulebook.Invalid : null;
     }
 
@@ -97,13 +97,13 @@ public sealed class PictureUpload(Spool spools, bool clips, bool chat) : IAsyncD
                 ClipKind = name == "voice" ? ClipKind.Voice : ClipKind.Video;
                 (Clip, wrong) = await SpooledClip.TakeAsync(
                     spools, section.Body, ClipKind == ClipKind.Voice ? SpooledClip.VoiceMost : SpooledClip.VideoMost, cancellation);
-                return wrong == Rulebook.ClipSize ? wrong : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? Rulebook.RecordingType
+                return wrong == MediaRefusals.ClipSize ? wrong : Clip?.Recording.IsVideo != (ClipKind == ClipKind.Video) ? MediaRefusals.RecordingType
                     : wrong;
             case "file" when chat && File is null:
                 FileName = PlainText.Clean(section.GetContentDispositionHeader()?.FileNameStar.Value ?? section.GetContentDispositionHeader()?.FileName.Value?.Trim('"'));
                 File = spools.Create();
                 return FileName.Length is 0 or > UploadLimits.FileNameLength || !await Spool.CopyAsync(section.Body, File, UploadLimits.FileMost, cancellation)
-                    ? Rulebook.FileSize : null;
+                    ? MediaRefusals.FileSize : null;
             case "seconds":
                 var digits = new byte[8];
                 var length = await section.Body.ReadAtLeastAsync(digits, digits.Length, throwOnEndOfStream: false, cancellation);

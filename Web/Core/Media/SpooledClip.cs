@@ -33,7 +33,7 @@ public sealed class SpooledClip : IAsyncDisposable
             if (!await Spool.CopyAsync(source, file, most, cancellation))
             {
                 await file.DisposeAsync();
-                return (null, Rulebook.ClipSize);
+                return (null, MediaRefusals.ClipSize);
             }
 
             Recording.RemoveLocation(file);
@@ -43,7 +43,7 @@ public sealed class SpooledClip : IAsyncDisposable
             }
 
             await file.DisposeAsync();
-            return (null, Rulebook.RecordingType);
+            return (null, MediaRefusals.RecordingType);
         }
         catch
         {

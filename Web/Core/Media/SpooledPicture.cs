@@ -30,9 +30,9 @@ public sealed class SpooledPicture : IAsyncDisposable
         var file = spools.Create();
         try
         {
-            var refusal = await Spool.CopyAsync(source, file, most, cancellation) ? null : Rulebook.MediaSize;
+            var refusal = await Spool.CopyAsync(source, file, most, cancellation) ? null : MediaRefusals.Size;
             var facts = refusal is null ? await LookAsync(file, cancellation) : null;
-            refusal ??= facts is null ? Rulebook.MediaType : facts.Value.Bomb ? Rulebook.MediaSize : null;
+            refusal ??= facts is null ? MediaRefusals.Type : facts.Value.Bomb ? MediaRefusals.Size : null;
             if (refusal is null)
             {
                 return (new SpooledPicture(file, facts!.Value), null);

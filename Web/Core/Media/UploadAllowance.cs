@@ -30,7 +30,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
     {
         if (spool.Free() < options.Value.FreeMegabytes * Megabyte)
         {
-            return new Turn(Rulebook.MediaDisk, null);
+            return new Turn(MediaRefusals.Disk, null);
         }
 
         if (Begin(member, bytes) is not { } running)
@@ -42,7 +42,7 @@ public sealed class UploadAllowance(MediaStore media, Spool spool, IOptions<Uplo
         {
             var most = options.Value.DayMegabytes * Megabyte;
             var full = most > 0 && !ownLimit && await media.SavedAsync(member, clock.GetUtcNow() - Day, cancellation) + running > most;
-            return new Turn(full ? Rulebook.MediaDay : null, () => End(member, bytes));
+            return new Turn(full ? MediaRefusals.Day : null, () => End(member, bytes));
         }
         catch
         {

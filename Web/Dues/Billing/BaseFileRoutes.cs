@@ -47,7 +47,7 @@ public sealed class BaseFileRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        return await TableUpload.Take<BaseImport>(context, FileMost, Rulebook.DuesFile, async (file, choices) =>
+        return await TableUpload.Take<BaseImport>(context, FileMost, DuesRefusals.File, async (file, choices) =>
         {
             var (refusal, result) = await bases.Import(by, people, file, write == true, choices);
             return Answers.Either((refusal == Rulebook.Overtaken ? Rulebook.Busy : refusal, result));

@@ -24,7 +24,7 @@ public sealed class CallbackRoutes : IRoutes
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body, context.RequestAborted);
         var (refusal, channel) = await orders.TakeCallback(id, new ProviderMessage(StatusCodes.Status200OK, name => context.Request.Headers[name], body.ToArray()));
-        if (refusal == Rulebook.DuesCallback)
+        if (refusal == DuesRefusals.Callback)
         {
             throttle.Count(address);
         }

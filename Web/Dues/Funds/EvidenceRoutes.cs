@@ -47,7 +47,7 @@ public sealed class EvidenceRoutes : IRoutes
         await using var file = spool.Create();
         if (!await Spool.CopyAsync(context.Request.Body, file, MediaStore.MostBytes, cancellation) || await Recognise(file, by.Actor.Member) is not { } document)
         {
-            return Rulebook.FundsDocument;
+            return FundsRefusals.Document;
         }
 
         return Answers.Created(new FundDocumentView((await media.SaveAsync(document, file, cancellation)).Id));

@@ -34,7 +34,7 @@ public sealed class ElectionRoutes : IRoutes
     private static Answer<BallotName[]> Sort(SortNames asked) =>
         asked.Names is { Length: <= ElectionRules.MaxCandidates } names && names.All(static name => name is not null)
             ? StrokeOrder.Sort([.. names.Select(static (name, place) => new BallotName(name, place, !StrokeOrder.Knows(name)))], static it => it.Name)
-            : Rulebook.ElectionEligible;
+            : ElectionRefusals.Eligible;
 
     /// <summary>The consents, admissions and results that wait for the caller as the level above, oldest first.</summary>
     private static async Task<Answer<Matter[]>> Waiting(Acting by, IEnumerable<IDesk> desks, TimeProvider clock, CancellationToken cancellation)

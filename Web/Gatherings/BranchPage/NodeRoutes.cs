@@ -34,7 +34,7 @@ public sealed class NodeRoutes : IRoutes
             return Rulebook.NotFound;
         }
 
-        if ((place.Officer ? await looks.NoteAsync(place.Actor.Member, OnlineActions.Look, id, "") : Rulebook.OfficerOnly) is { } refusal)
+        if ((place.Officer ? await looks.NoteAsync(place.Actor.Member, OnlineActions.Look, id, "") : RightRefusals.OfficerOnly) is { } refusal)
         {
             return refusal;
         }

@@ -13,8 +13,8 @@ public sealed class ChatMedia(ChatQueries chats, LogQueries log, IOrganisationSt
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await chats.Since(place.Id, member, cancellation) is null ? Rulebook.NotFound
-        : await log.IsMuted(place.Id, member, cancellation) ? Rulebook.PostMuted
-        : await chats.Bytes(place.Id, cancellation) >= UploadLimits.ChatMost ? Rulebook.ChatFull
+        : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
+        : await chats.Bytes(place.Id, cancellation) >= UploadLimits.ChatMost ? MediaRefusals.ChatFull
         : null;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation)

@@ -59,7 +59,7 @@ public sealed class ChatRoutes : IRoutes
     /// <summary>For those who lead the chat, but for what is said of one of them.</summary>
     private static async Task<Answer<ChatFlagsView>> Flags(string id, Acting by, ChatQueries chats, CancellationToken cancellation) =>
         await chats.Since(id, by.Actor.Member, cancellation) is null ? Rulebook.NotFound
-        : !by.Actor.Offices.Any(o => Chat.IdOf(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role)) ? Rulebook.OfficerOnly
+        : !by.Actor.Offices.Any(o => Chat.IdOf(o.Node) == id && Rights.ModeratorRoles.Contains(o.Role)) ? RightRefusals.OfficerOnly
         : new ChatFlagsView(await chats.Flags(id, cancellation));
 }
 

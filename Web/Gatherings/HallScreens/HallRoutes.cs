@@ -49,7 +49,7 @@ public sealed class HallRoutes : IRoutes
     private static async Task<Answer<T>> ForOfficer<T>(Entrance? entrance, Func<Entrance, Task<T>> read) => entrance switch
     {
         null => Rulebook.NotFound,
-        { Officer: false } => Rulebook.OfficerOnly,
+        { Officer: false } => RightRefusals.OfficerOnly,
         _ => await read(entrance),
     };
 }

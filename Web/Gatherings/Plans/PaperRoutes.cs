@@ -46,18 +46,18 @@ public sealed class PaperRoutes : IRoutes
         var title = Path.GetFileNameWithoutExtension(PlainText.Clean(name).Replace('\\', '/'));
         if (title.Length is 0 or > UploadLimits.FileNameLength)
         {
-            return Rulebook.PaperName;
+            return PlanRefusals.PaperName;
         }
 
         await using var file = spool.Create();
         if (!await Spool.CopyAsync(context.Request.Body, file, PlanRules.MaxPaperBytes, context.RequestAborted))
         {
-            return Rulebook.PaperSize;
+            return PlanRefusals.PaperSize;
         }
 
         return Answers.Done(PaperFormat.ExtensionOf(file) is { } extension
             ? await papers.Add(entrance.Actor, entrance.Id, requestId, paper, title + extension, file)
-            : Rulebook.PaperFormat);
+            : PlanRefusals.PaperFormat);
     }
 
     private static async Task<IResult> Download(string file, Entrance? entrance, HttpContext context, MeetingPapers papers, MediaStore media, CatchUps catchUps)

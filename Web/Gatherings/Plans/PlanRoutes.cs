@@ -21,13 +21,13 @@ public sealed class PlanRoutes : IRoutes
         api.MapDelete("/gatherings/{id}/excuse", (Entrance? entrance, PlanService plans) => Reply(entrance, plans, static by => new AcceptInvitation(by)));
         api.MapPost("/gatherings/{id}/time", (TimeRequest asked, Entrance? entrance, PlanService plans) => entrance.Run(async it => Moments.Is(asked.OpensAt)
             ? await plans.Submit(it.Id, new Reschedule(it.Actor, DateTimeOffset.FromUnixTimeMilliseconds(asked.OpensAt), asked.Place))
-            : Rulebook.OpensAtPast));
+            : GatheringRefusals.OpensAtPast));
         api.MapPost("/gatherings/{id}/cancel", (CancelRequest asked, Entrance? entrance, PlanService plans) =>
             entrance.Run(it => plans.Cancel(it.Actor, it.Gathering.Charter, asked.Reason ?? "", asked.Following)));
         api.MapPost("/gatherings/{id}/series", (RepeatMeeting asked, Entrance? entrance, PlanService plans) =>
             entrance.Run(it => plans.Repeat(it.Actor, it.Gathering.Charter, asked)));
         api.MapPost("/gatherings/{id}/proposals", (ProposeItem asked, Entrance? entrance, AgendaProposals proposals) =>
-            entrance.Run(async it => MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : Rulebook.ProposalMembers));
+            entrance.Run(async it => MayPropose(it) ? await proposals.Propose(it.Actor, it.Gathering, asked) : PlanRefusals.ProposalMembers));
         api.MapPost("/gatherings/{id}/proposals/{proposal}", (string proposal, DecideProposal asked, Entrance? entrance, AgendaProposals proposals) =>
             entrance.Run(it => proposals.Decide(it.Actor, it.Gathering.Charter, proposal, asked)));
     }
@@ -50,7 +50,7 @@ public sealed class PlanRoutes : IRoutes
     private static bool MayPropose(Entrance entrance) => entrance.Place is not null && Rights.IsPartyMember(entrance.Actor.Category);
 
     private static Task<Answer> Reply(Entrance? entrance, PlanService plans, Func<Actor, RoomCommand> reply) =>
-        entrance.Run(async it => it.Place is null ? Rulebook.ExcuseNotExpected : await plans.Reply(it.Gathering.Charter, reply(it.Actor)));
+        entrance.Run(async it => it.Place is null ? GatheringRefusals.ExcuseNotExpected : await plans.Reply(it.Gathering.Charter, reply(it.Actor)));
 }
 
 /// <summary>参加, or 请假 without a reason.</summary>

@@ -9,5 +9,5 @@ internal static class EntranceCommands
         Answers.Done(entrance is null ? Rulebook.NotFound : await command(entrance));
 
     public static Task<Answer> RunAsOfficer(this Entrance? entrance, Func<Entrance, Task<Refusal?>> command) =>
-        entrance.Run(async it => it.Officer ? await command(it) : Rulebook.OfficerOnly);
+        entrance.Run(async it => it.Officer ? await command(it) : RightRefusals.OfficerOnly);
 }

@@ -18,7 +18,7 @@ public sealed class FlagReader(LogQueries log, MeetingLogs logs, Looks looks) : 
     {
         if (officer is not true)
         {
-            return Answers.Refused(officer is null ? Rulebook.NotFound : Rulebook.OfficerOnly);
+            return Answers.Refused(officer is null ? Rulebook.NotFound : RightRefusals.OfficerOnly);
         }
 
         var view = new FlagsView(await log.Flags(place, by.Member, cancellation), await log.Appeals(place, by.Member, cancellation), "");

@@ -84,7 +84,7 @@ public sealed class GatheringRoutes : IRoutes
 
         if (!entrance.Officer && message.Author != entrance.Actor.Member)
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         var (hidden, edits) = await log.Edits(entrance.Id, seq, cancellation);
@@ -117,7 +117,7 @@ public sealed class GatheringRoutes : IRoutes
 
     private static async Task<Answer<Timeline>> Timeline(Entrance? entrance, AttendanceQueries attendance, CancellationToken cancellation) =>
         entrance is null ? Rulebook.NotFound
-        : !entrance.Officer ? Rulebook.OfficerOnly
+        : !entrance.Officer ? RightRefusals.OfficerOnly
         : await attendance.Timeline(entrance.Id, cancellation) is { } timeline ? timeline
         : Rulebook.NotFound;
 
@@ -134,7 +134,7 @@ public sealed class GatheringRoutes : IRoutes
     {
         if (entrance is not { Officer: true })
         {
-            return entrance is null ? Rulebook.NotFound : Rulebook.OfficerOnly;
+            return entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
         }
 
         if ((await log.Polls(entrance.Id, cancellation)).FirstOrDefault(p => p.Opened.Poll!.Id == poll) is not { } opened)

@@ -85,8 +85,8 @@ public sealed class GuestRoutes : IRoutes
     private static async Task<Answer<GuestLinkView>> Link(GuestLinkRequest asked, Entrance? entrance, Guests guests) => entrance switch
     {
         null => Rulebook.NotFound,
-        { Officer: false } => Rulebook.OfficerOnly,
-        { Gathering.Charter.Guests: false } => Rulebook.NoGuests,
+        { Officer: false } => RightRefusals.OfficerOnly,
+        { Gathering.Charter.Guests: false } => GatheringRefusals.NoGuests,
         _ => new GuestLinkView(await guests.Link(entrance.Id, asked.Renew)),
     };
 
@@ -94,19 +94,19 @@ public sealed class GuestRoutes : IRoutes
     {
         if (asked.Code is not { } code || !(await guests.IsLink(id, code) || await hall.AdmitsGuest(id, code, Throttle.AddressOf(context))))
         {
-            return Rulebook.GuestCode;
+            return GatheringRefusals.GuestCode;
         }
 
         var token = SessionToken.Create();
         if (Guests.New(token, asked.Name) is not { } guest)
         {
-            return Rulebook.GuestName;
+            return GatheringRefusals.GuestName;
         }
 
         if ((await rooms.Submit(id, new AdmitGuest(guest))).Refusal is { } refusal)
         {
             // A room that isn't open hides from people it doesn't know, but this one has shown an invitation.
-            return refusal.Rule == Rulebook.NotFound.Rule ? Rulebook.NotOpen : refusal;
+            return refusal.Rule == Rulebook.NotFound.Rule ? GatheringRefusals.NotOpen : refusal;
         }
 
         var options = SessionCookie.Options(context.Request, RoomLimits.WholeDay);
@@ -131,7 +131,7 @@ public sealed class GuestRoutes : IRoutes
         var here = await guest.Submit(static by => new GuestHere(by));
         if (here.Entrance is not { } seat || await guest.Rooms.Read(guest.Gathering) is not var (charter, state))
         {
-            return here.Refusal ?? Rulebook.NotOpen;
+            return here.Refusal ?? GatheringRefusals.NotOpen;
         }
 
         return new GuestView(state.Head, state.Head == asked.Head ? null : GuestRoom.Of(charter, state, guest.Actor, seat));

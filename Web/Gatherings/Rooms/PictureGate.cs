@@ -15,7 +15,7 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IFeature
         && row.Height == picture.Height
         && !await log.IsHidden(gathering, member, row.Id, cancellation)
             ? null
-            : Rulebook.PostPicture;
+            : PostRefusals.Picture;
 
     /// <summary>Null: the recording is the member's own, uploaded for this gathering, as long and large as it claims, and not hidden.</summary>
     public async Task<Refusal?> AskClipAsync(string gathering, string member, ClipRef clip, CancellationToken cancellation) =>
@@ -27,7 +27,7 @@ public sealed class PictureGate(MediaStore media, LogQueries log) : IFeature
         && row.Bytes == clip.Bytes
         && !await log.IsHidden(gathering, member, row.Id, cancellation)
             ? null
-            : Rulebook.PostClip;
+            : PostRefusals.Clip;
 
     /// <summary>The file where it is the member's own, was uploaded for this chat, and is not hidden.</summary>
     public async Task<FileRef?> FileAsync(string chat, string member, string file, CancellationToken cancellation) =>

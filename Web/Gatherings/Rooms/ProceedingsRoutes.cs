@@ -60,7 +60,7 @@ public sealed class ProceedingsRoutes : IRoutes
     private static async Task<Answer<IReadOnlyList<ItemGist>>> Gists(Entrance? entrance, ProceedingsQueries proceedings) =>
         entrance is null ? Rulebook.NotFound
         : RosterScope.Records(entrance.Gathering.Charter, entrance.Gathering.Terms.Proceedings, entrance.Actor) ? Answers.Ok(await proceedings.Gists(entrance.Id))
-        : Rulebook.RecorderOnly;
+        : AgendaRefusals.RecorderOnly;
 
     private static async Task<Answer> Gist(GistRequest asked, Entrance? entrance, ILiveRooms rooms, IGrainFactory grains)
     {
@@ -84,15 +84,15 @@ public sealed class ProceedingsRoutes : IRoutes
             return NoOfficer(entrance);
         }
 
-        return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? Rulebook.Agenda
+        return asked.Items is null || AgendaItem.Checked(asked.Items) is not { } items ? AgendaRefusals.Agenda
             : await checks.MayStudy(entrance.Actor, items.Except(entrance.Gathering.Terms.Proceedings.Agenda)) ? await Submit(entrance, rooms, by => new SetAgenda(by, items))
-            : Rulebook.AgendaStudy;
+            : AgendaRefusals.Study;
     }
 
     private static async Task<Answer> Chair(PersonRequest asked, Entrance? entrance, IOrganisationStore organisation, ILiveRooms rooms) =>
         entrance is not { Officer: true } ? NoOfficer(entrance)
         : await organisation.Actor(asked.Member ?? entrance.Actor.Member, default) is { } chair ? await Submit(entrance, rooms, by => new PassChair(by, chair))
-        : Rulebook.ChairNamed;
+        : AgendaRefusals.ChairNamed;
 
     private static async Task<Answer> Recorder(PersonRequest asked, Entrance? entrance, ProceedingsChecks checks, ILiveRooms rooms)
     {
@@ -102,10 +102,10 @@ public sealed class ProceedingsRoutes : IRoutes
         }
 
         var recorder = await checks.Recorder(entrance.Gathering.Charter, asked.Member);
-        return recorder is null && asked.Member is not null ? Rulebook.Recorder : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
+        return recorder is null && asked.Member is not null ? AgendaRefusals.Recorder : await Submit(entrance, rooms, by => new NameRecorder(by, recorder));
     }
 
-    private static Refusal NoOfficer(Entrance? entrance) => entrance is null ? Rulebook.NotFound : Rulebook.OfficerOnly;
+    private static Refusal NoOfficer(Entrance? entrance) => entrance is null ? Rulebook.NotFound : RightRefusals.OfficerOnly;
 
     private static async Task<Answer> Submit(Entrance? entrance, ILiveRooms rooms, Func<Actor, RoomCommand> command) =>
         entrance is null ? Rulebook.NotFound : Answers.Done((await rooms.Submit(entrance.Id, command(entrance.Actor))).Refusal);

@@ -12,8 +12,8 @@ public sealed class RoomMedia(GatheringDoor door, LogQueries log, MeetingLogs lo
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await door.Open(place.Id, member, cancellation) is not { } entrance ? Rulebook.NotFound
-        : entrance.Gathering.Terms.State != GatheringState.Open ? Rulebook.NotOpen
-        : await log.IsMuted(place.Id, member, cancellation) ? Rulebook.PostMuted
+        : entrance.Gathering.Terms.State != GatheringState.Open ? GatheringRefusals.NotOpen
+        : await log.IsMuted(place.Id, member, cancellation) ? PostRefusals.Muted
         : null;
 
     // What is hidden is shown only to those who may judge it.

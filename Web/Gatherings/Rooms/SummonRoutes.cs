@@ -47,7 +47,7 @@ public sealed partial class SummonRoutes : IRoutes
         var charter = (summoning.Charter(by, node!, kind) with { Subtree = subtree, Activists = activists }).ByKind();
         if (heldAt is { } past && !LateEntries.IsRecent(past, charter.OpensAt))
         {
-            return Rulebook.LateTime;
+            return VoteRefusals.LateTime;
         }
 
         var preview = await summoning.Preview(heldAt is null ? charter : charter with { OpensAt = DateTimeOffset.FromUnixTimeMilliseconds(heldAt.Value) });
@@ -91,8 +91,8 @@ public sealed partial class SummonRoutes : IRoutes
         var charter = Filled(summoning.Charter(by, node!, type), asked);
         var plan = Proceedings.None with { Agenda = AgendaItem.Checked(asked.Agenda ?? type.OfferedAgenda())!, Recorder = await checks.Recorder(charter, asked.Recorder) };
         var wrong = new Fields()
-            .Check("agenda", await checks.MayStudy(by, plan.Agenda), Rulebook.AgendaStudy)
-            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, Rulebook.Recorder);
+            .Check("agenda", await checks.MayStudy(by, plan.Agenda), AgendaRefusals.Study)
+            .Check("recorder", asked.Recorder is null || plan.Recorder is not null, AgendaRefusals.Recorder);
         if (wrong.Any)
         {
             return wrong.Refuse();
@@ -131,18 +131,18 @@ public sealed partial class SummonRoutes : IRoutes
     };
 
     private static Fields Check(SummonRequest asked, int minutes, DateTimeOffset now) => new Fields()
-        .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), Rulebook.GatheringId)
+        .Check("id", asked.Id is not null && GatheringId().IsMatch(asked.Id), GatheringRefusals.Id)
         .Check("node", asked.Node is { Length: > 0 }, Rulebook.Invalid)
         .Check("type", asked.Type is { } type && Enum.IsDefined(type), Rulebook.Invalid)
         .Check("emergency", asked.Emergency is null || Enum.IsDefined(asked.Emergency.Value), Rulebook.Invalid)
-        .Check("topic", PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints, Rulebook.TopicMissing)
-        .Check("place", PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints, Rulebook.MeetingPlace)
-        .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, Rulebook.Agenda)
-        .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, Rulebook.KindGuests)
+        .Check("topic", PlainText.CodePoints(PlainText.Clean(asked.Topic)) is > 0 and <= RoomLimits.TopicCodePoints, GatheringRefusals.TopicMissing)
+        .Check("place", PlainText.CodePoints(PlainText.Clean(asked.Place)) <= RoomLimits.PlaceCodePoints, GatheringRefusals.MeetingPlace)
+        .Check("agenda", AgendaItem.Checked(asked.Agenda ?? []) is not null, AgendaRefusals.Agenda)
+        .Check("guests", !asked.Guests || asked.Type?.TakesGuests() != false, GatheringRefusals.KindGuests)
         .Check("minutes", minutes >= ShortestMinutes && minutes <= (asked.Type ?? default).LongestLength().TotalMinutes,
-            Rulebook.LengthOutOfRange)
+            GatheringRefusals.LengthOutOfRange)
         // The grain decides how far in the past it may be.
-        .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), Rulebook.OpensAtPast);
+        .Check("opensAt", asked.OpensAt is null || (asked.OpensAt > 0 && asked.OpensAt <= (now + RoomLimits.PlanAhead).ToUnixTimeMilliseconds()), GatheringRefusals.OpensAtPast);
 
     [GeneratedRegex("^g-[A-Za-z0-9_-]{22}$", RegexOptions.CultureInvariant)]
     private static partial Regex GatheringId();

@@ -20,8 +20,8 @@ public sealed class SearchRoutes : IRoutes
     private static async Task<Answer<SearchPage>> Find(SearchFor asked, Acting by, SearchQueries search, CancellationToken cancellation)
     {
         var before = long.MaxValue;
-        return PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost ? Rulebook.SearchLong
-            : SearchWords.Of(asked.Words ?? "") is not { } words ? Rulebook.SearchShort
+        return PlainText.CodePoints(asked.Words ?? "") > SearchWords.CodePointsMost ? SearchRefusals.Long
+            : SearchWords.Of(asked.Words ?? "") is not { } words ? SearchRefusals.Short
             : asked.After is { } after && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before) ? Rulebook.Invalid
             : await search.Find(by, words, before, cancellation);
     }

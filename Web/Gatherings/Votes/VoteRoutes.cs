@@ -58,7 +58,7 @@ public sealed class VoteRoutes : IRoutes
 
     private static int Whole(Fields fields, string name, double? typed)
     {
-        fields.Check(name, typed is >= 0 and <= Gates.MostVoters && double.IsInteger(typed.Value), Rulebook.VoteNumber);
+        fields.Check(name, typed is >= 0 and <= Gates.MostVoters && double.IsInteger(typed.Value), VoteRefusals.Number);
         return (int)(typed ?? 0);
     }
 }

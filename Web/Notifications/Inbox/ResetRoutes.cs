@@ -28,7 +28,7 @@ public sealed class ResetRoutes : IRoutes
 
         if (throttle.Count(Throttle.AddressOf(context)) is { } wait)
         {
-            return Answers.Refused(Rulebook.SignInTooMany, wait);
+            return Answers.Refused(AccountRefusals.SignInTooMany, wait);
         }
 
         // Not awaited: only a member's phone takes time.
@@ -49,7 +49,7 @@ public sealed class ResetRoutes : IRoutes
         using var place = throttle.Place(address);
         if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
         {
-            return Answers.Refused(Rulebook.SignInTooMany, wait);
+            return Answers.Refused(AccountRefusals.SignInTooMany, wait);
         }
 
         using var turn = await throttle.TurnAsync(known: false, cancellation);
@@ -62,7 +62,7 @@ public sealed class ResetRoutes : IRoutes
         var next = asked.Next ?? "";
         if (policy.Advise(next, member: null) is { } weak)
         {
-            return Answers.Refused(Rulebook.PasswordWeak, "next", weak);
+            return Answers.Refused(AccountRefusals.PasswordWeak, "next", weak);
         }
 
         // The slow hash runs meanwhile and hides the write that counts a try for a member's phone.
@@ -70,12 +70,12 @@ public sealed class ResetRoutes : IRoutes
         var hash = passwords.Hash(next);
         if (await trying is not { } code)
         {
-            return Answers.Refused(Rulebook.AddressCode);
+            return Answers.Refused(AccountRefusals.AddressCode);
         }
 
         if (policy.Advise(next, await members.Profile(code.Member, cancellation)) is { } personal)
         {
-            return Answers.Refused(Rulebook.PasswordWeak, "next", personal);
+            return Answers.Refused(AccountRefusals.PasswordWeak, "next", personal);
         }
 
         if (await ends.RecoverAsync(code, hash) is { } refusal)

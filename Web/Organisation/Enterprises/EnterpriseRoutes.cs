@@ -40,7 +40,7 @@ public sealed class EnterpriseRoutes : IRoutes
         var top = string.IsNullOrEmpty(node) ? by.Actor.Offices.Where(static o => Rights.IsOfficer(o.Role)).MinBy(static o => o.Path.Length)?.Node : node;
         if (top is null)
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         if (await tree.One(top, cancellation) is not { Path: var path } || !Rights.IsOfficerOf(by, path))

@@ -26,7 +26,7 @@ public sealed class JoinRoutes : IRoutes
     private static async Task<Answer<InvitedView>> Slip(InvitationRequest asked, Slips slips, InvitationQueries queries) =>
         await slips.Find(asked.Code ?? "") is { } holder
             ? new InvitedView(holder.Member.Name, holder.Branch, await queries.HasOwnPhone(holder.Member.Member))
-            : Rulebook.InvitationSlip;
+            : InvitationRefusals.Slip;
 
     private static async Task<Answer<MeView>> Accept(
         AcceptSlipRequest asked, HttpContext context, Slips slips, MemberQueries members, FirstPasswords passwords, SignInDesk desk,
@@ -34,7 +34,7 @@ public sealed class JoinRoutes : IRoutes
     {
         if (await slips.Find(asked.Code ?? "") is not { Member.Member: var member } holder)
         {
-            return Rulebook.InvitationSlip;
+            return InvitationRefusals.Slip;
         }
 
         var profile = await members.Profile(member, cancellation);
@@ -45,14 +45,14 @@ public sealed class JoinRoutes : IRoutes
     }
 
     private static async Task<Answer<InvitingView>> Group(InvitationRequest asked, GroupCodes codes) =>
-        await codes.Find(asked.Code) is { } node ? new InvitingView(node.Name) : Rulebook.InvitationGroup;
+        await codes.Find(asked.Code) is { } node ? new InvitingView(node.Name) : InvitationRefusals.Group;
 
     private static async Task<Answer<OwnClaim>> Claim(
         ClaimRequest asked, HttpContext context, GroupCodes codes, Claims claims, FirstPasswords passwords)
     {
         if (await codes.Find(asked.Code) is not { } node)
         {
-            return Rulebook.InvitationGroup;
+            return InvitationRefusals.Group;
         }
 
         if (asked.Ticket is not { Length: >= TicketLeast and <= TicketMost } ticket)
@@ -62,7 +62,7 @@ public sealed class JoinRoutes : IRoutes
 
         if (RosterWords.ToName(PlainText.Clean(asked.Name)) is not { Length: > 0 and <= NameMost } name)
         {
-            return Rulebook.InvitationName;
+            return InvitationRefusals.Name;
         }
 
         if (RosterWords.ToTypedPhone(asked.Phone) is not { } phone)

@@ -43,7 +43,7 @@ public sealed class OfficeRoutes : IRoutes
     {
         if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
         {
-            return Answers.Refused(Rulebook.PersonnelOnly);
+            return Answers.Refused(RightRefusals.PersonnelOnly);
         }
 
         var lines = await DeskScope.Read(paths, path => offices.Due(path, clock.Now(), cancellation));
@@ -54,7 +54,7 @@ public sealed class OfficeRoutes : IRoutes
     private static async Task<Answer<DeskNodeView[]>> Nodes(Acting by, NodeQueries pages, CancellationToken cancellation) =>
         DeskScope.NodesOf(by) is { Length: > 0 } nodes
             ? Answers.Ok<DeskNodeView[]>([.. (await pages.WithBelow(nodes, cancellation)).Select(static n => new DeskNodeView(n.Id, n.Name, n.Kind))])
-            : Answers.Refused(Rulebook.PersonnelOnly);
+            : Answers.Refused(RightRefusals.PersonnelOnly);
 }
 
 /// <summary>The posts of a node. <paramref name="May"/>: roles to which the caller may appoint here.</summary>

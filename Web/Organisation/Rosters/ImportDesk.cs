@@ -47,7 +47,7 @@ public sealed class ImportDesk(
             }
             else if (verdict.Plan.Footprint() != tree)
             {
-                await lines.RefuseAsync(Rulebook.ImportTree);
+                await lines.RefuseAsync(ImportRefusals.Tree);
             }
             else
             {
@@ -76,7 +76,7 @@ public sealed class ImportDesk(
             var done = await FateAsync(order.Who, requestId, CancellationToken.None);
             await (done is not null
                 ? lines.WriteAsync(new ImportLine("done") { Counts = done })
-                : lines.RefuseAsync(conflict.IsTree ? Rulebook.ImportTree : Rulebook.ImportCollides));
+                : lines.RefuseAsync(conflict.IsTree ? ImportRefusals.Tree : ImportRefusals.Collides));
         }
     }
 
@@ -85,7 +85,7 @@ public sealed class ImportDesk(
     {
         if (!await _one.WaitAsync(0, cancellation))
         {
-            await lines.RefuseAsync(Rulebook.ImportRunning);
+            await lines.RefuseAsync(ImportRefusals.Running);
             return;
         }
 
@@ -93,7 +93,7 @@ public sealed class ImportDesk(
         {
             if (hash is not null && !string.Equals(Hash(order.File), hash, StringComparison.OrdinalIgnoreCase))
             {
-                await lines.RefuseAsync(Rulebook.ImportChanged);
+                await lines.RefuseAsync(ImportRefusals.Changed);
                 return;
             }
 
@@ -102,7 +102,7 @@ public sealed class ImportDesk(
         }
         catch (TableException fault)
         {
-            await lines.RefuseAsync(fault.Problem.Refusing(Rulebook.ImportFile));
+            await lines.RefuseAsync(fault.Problem.Refusing(ImportRefusals.File));
         }
         finally
         {

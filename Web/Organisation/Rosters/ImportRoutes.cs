@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -45,8 +46,8 @@ public sealed class ImportRoutes : IRoutes
     private static async Task<IResult> TakeAsync(HttpContext context, Importer by, int? region, Func<ImportDesk, ImportOrder, ImportLines, Task>? work)
     {
         // Asked before a byte of the body is read.
-        var refusal = by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? Rulebook.DataRolls
-            : region is < 100_000 or > 999_999 ? Rulebook.ImportRegion
+        var refusal = by.Officer is { } officer && DataRights.Rolls(officer).Count == 0 ? RightRefusals.DataRolls
+            : region is < 100_000 or > 999_999 ? ImportRefusals.Region
             : work is null ? Rulebook.Invalid
             : null;
         if (refusal is not null)

@@ -42,7 +42,7 @@ public sealed class RollRoutes : IRoutes
             }
         }
 
-        return nodes.Count == 0 ? Rulebook.DataRolls : new RollsView([.. nodes]);
+        return nodes.Count == 0 ? RightRefusals.DataRolls : new RollsView([.. nodes]);
     }
 }
 

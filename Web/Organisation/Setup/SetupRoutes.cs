@@ -31,7 +31,7 @@ public sealed class SetupRoutes : IRoutes
     private static async ValueTask<object?> Guard(EndpointFilterInvocationContext call, EndpointFilterDelegate next) =>
         await call.HttpContext.RequestServices.GetRequiredService<SetupLinks>().Admits(call.HttpContext.Request.Headers[Header])
             ? await next(call)
-            : Answers.Refused(Rulebook.SetupLink);
+            : Answers.Refused(SetupRefusals.Link);
 
     private static async Task<Answer<SetupView>> Name(NameOrganisation asked, SetupService setup) =>
         await setup.Name(asked) is { } refusal ? refusal : await ProgressAsync(setup);

@@ -37,7 +37,7 @@ public sealed class AccountRoutes : IRoutes
     {
         if (await accounts.MaySetFirstPassword(context.User.Session(), context.RequestAborted))
         {
-            return Rulebook.AccountOnlyWay;
+            return AccountRefusals.OnlyWay;
         }
 
         var refusal = asked.Provider is { } provider && Enum.IsDefined(provider)

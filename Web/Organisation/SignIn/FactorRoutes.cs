@@ -15,7 +15,7 @@ public sealed class FactorRoutes : IRoutes
     {
         // Open to officers whose time is up, since this is what they have to do.
         var own = api.MapGroup("").RequireAuthorization(Caller.EvenMustChange).AddEndpointFilter(static (call, next) =>
-            call.HttpContext.User is var user && user.MustChange() && !user.MustEnrol() ? new(Answers.Refused(Rulebook.PasswordMustChange)) : next(call));
+            call.HttpContext.User is var user && user.MustChange() && !user.MustEnrol() ? new(Answers.Refused(AccountRefusals.PasswordMustChange)) : next(call));
         own.MapGet("/me/factors", async (HttpContext context, SecondFactors factors) =>
         {
             var passkeys = new Passkeys(context.Request, context.User.Member());
@@ -35,7 +35,7 @@ public sealed class FactorRoutes : IRoutes
         });
         // These answer an offer, which only a fresh session gets.
         own.MapPost("/me/factors/app", (AddApp asked, HttpContext context, SecondFactors factors, SessionEnds ends) =>
-            Add(context, ends, Rulebook.FactorWrong, hashes => factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)));
+            Add(context, ends, AccountRefusals.FactorWrong, hashes => factors.AddApp(context.User.Member(), context.User.Session(), asked.Code, hashes)));
         own.MapPost("/me/factors/passkey", AddPasskey);
         api.MapPost("/members/{id}/factors/remove", Remove);
     }
@@ -44,7 +44,7 @@ public sealed class FactorRoutes : IRoutes
     {
         var services = call.HttpContext.RequestServices;
         return await services.GetRequiredService<AccountService>().IsFresh(call.HttpContext.User.Session(), services.GetRequiredService<TimeProvider>().Now())
-            ? await next(call) : Answers.Refused(Rulebook.FactorConfirm);
+            ? await next(call) : Answers.Refused(AccountRefusals.FactorConfirm);
     }
 
     private static async Task<Answer> Confirm(
@@ -71,7 +71,7 @@ public sealed class FactorRoutes : IRoutes
     }
 
     private static Task<Answer<RecoveryView>> AddPasskey(AddPasskey asked, HttpContext context, SecondFactors factors, SessionEnds ends, TimeProvider clock) =>
-        Add(context, ends, Rulebook.FactorPasskey, async hashes =>
+        Add(context, ends, AccountRefusals.FactorPasskey, async hashes =>
         {
             var (member, name) = (context.User.Member(), SignInRoutes.DeviceName(asked.Name, context.Request));
             return await factors.Offered(member) is { } offer && await new Passkeys(context.Request, member).Accept(offer, asked.Answer, name, clock.Now()) is { } key
@@ -93,13 +93,13 @@ public sealed class FactorRoutes : IRoutes
     private static async Task<Answer<RecoveryView>> Renew(HttpContext context, SecondFactors factors)
     {
         var codes = NewCodes();
-        return await factors.Renew(context.User.Member(), [.. codes.Select(InitialCode.Hash)]) ? new RecoveryView(codes) : Rulebook.FactorNone;
+        return await factors.Renew(context.User.Member(), [.. codes.Select(InitialCode.Hash)]) ? new RecoveryView(codes) : AccountRefusals.FactorNone;
     }
 
     private static async Task<Answer> Remove(string id, Acting by, IOrganisationStore organisation, SecondFactors factors, SessionEnds ends, CancellationToken cancellation)
     {
         var refusal = await organisation.Actor(id, cancellation) is not { } member ? Rulebook.NotFound
-            : AccountRules.AskCode(by, member) ?? (await factors.IsOn(id) ? null : Rulebook.FactorNone);
+            : AccountRules.AskCode(by, member) ?? (await factors.IsOn(id) ? null : AccountRefusals.FactorNone);
         if (refusal is null)
         {
             ends.Changed(id, await factors.Remove(id, by.Actor.Member));

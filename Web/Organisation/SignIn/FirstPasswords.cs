@@ -1,3 +1,4 @@
+using Grains.Organisation;
 using Microsoft.AspNetCore.Http;
 using Web.Core;
 
@@ -17,12 +18,12 @@ public sealed class FirstPasswords(Passwords passwords, PasswordPolicy policy, S
         using var place = throttle.Place(address);
         if ((place.IsAcquired ? throttle.Count(address) : SignInThrottle.PlaceWait) is { } wait)
         {
-            return (Answers.Refused(Rulebook.SignInTooMany, wait), "");
+            return (Answers.Refused(AccountRefusals.SignInTooMany, wait), "");
         }
 
         using var turn = await throttle.TurnAsync(known: false, context.RequestAborted);
         return !turn.IsAcquired ? (Answers.Refused(Rulebook.Busy), "")
-            : advise(policy, password ?? "") is { } advice ? (Answers.Refused(Rulebook.PasswordWeak, "password", advice), "")
+            : advise(policy, password ?? "") is { } advice ? (Answers.Refused(AccountRefusals.PasswordWeak, "password", advice), "")
             : (null, passwords.Hash(password!));
     }
 }

@@ -12,7 +12,7 @@ public sealed class OperatorDoor(IOrganisationStore organisation) : IFeature
     public async Task<Refusal?> AskAsync(HttpContext context, CancellationToken cancellation) =>
         (await context.AuthenticateAsync(Caller.OperatorScheme)).Principal?.IsInRole(nameof(Duty.System)) == true ? null
         : context.User.Identity?.IsAuthenticated != true ? Rulebook.NotSignedIn
-        : context.User.MustChange() ? Rulebook.PasswordMustChange
+        : context.User.MustChange() ? AccountRefusals.PasswordMustChange
         : await organisation.Actor(context.User.Member(), cancellation) is { } actor ? Rights.AskOperator(actor)
-        : Rulebook.OperatorOnly;
+        : RightRefusals.OperatorOnly;
 }

@@ -38,13 +38,13 @@ public sealed class PasswordPolicy
     {
         if (password.EnumerateRunes().Count() is < Shortest or > Longest)
         {
-            return Rulebook.PasswordLength;
+            return AccountRefusals.PasswordLength;
         }
 
         var plain = PlainText.HalfWidth(password).Trim();
         if (Repeats(plain))
         {
-            return Rulebook.PasswordPattern;
+            return AccountRefusals.PasswordPattern;
         }
 
         string[] own = [.. (member is null ? [] : WordsOf(member)).Concat(known.Where(static word => word.Length > 1)).Select(static word => word.ToLowerInvariant()).Distinct()];
@@ -57,12 +57,12 @@ public sealed class PasswordPolicy
 
         // However many guesses the judge counts: to who knows these words, a chain of them is short.
         return result.Score >= ScoreLeast
-            ? IsMostly(plain, own) ? Rulebook.PasswordPersonal : IsMostly(plain, own.Concat(Common)) ? Rulebook.PasswordCommon : null
+            ? IsMostly(plain, own) ? AccountRefusals.PasswordPersonal : IsMostly(plain, own.Concat(Common)) ? AccountRefusals.PasswordCommon : null
             : result.MatchSequence.OfType<DictionaryMatch>().Any(match => match.DictionaryName == Told && own.Contains(match.MatchedWord))
-                ? Rulebook.PasswordPersonal
+                ? AccountRefusals.PasswordPersonal
             : result.MatchSequence.Any(static match => match is SequenceMatch or RepeatMatch or SpatialMatch or DateMatch)
-                ? Rulebook.PasswordPattern
-            : Rulebook.PasswordCommon;
+                ? AccountRefusals.PasswordPattern
+            : AccountRefusals.PasswordCommon;
     }
 
     /// <summary>The same for somebody of whom only a name and a phone are known.</summary>

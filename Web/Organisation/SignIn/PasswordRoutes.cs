@@ -46,12 +46,12 @@ public sealed class PasswordRoutes : IRoutes
 
         if (next == current)
         {
-            return Answers.Refused(Rulebook.PasswordWeak, "next", Rulebook.PasswordSame);
+            return Answers.Refused(AccountRefusals.PasswordWeak, "next", AccountRefusals.PasswordSame);
         }
 
         if (policy.Advise(next, await members.Profile(member, cancellation)) is { } advice)
         {
-            return Answers.Refused(Rulebook.PasswordWeak, "next", advice);
+            return Answers.Refused(AccountRefusals.PasswordWeak, "next", advice);
         }
 
         var chosen = passwords.Hash(next);

@@ -87,7 +87,7 @@ public sealed class ProviderRoutes : IRoutes
 
         var refusal = (await desk.VouchAsync(context, member, provider, isKnown: !isNew, cancellation)).Refusal;
         return refusal is null ? Results.Redirect(place)
-            : Page(refusal == Rulebook.SignInSecondStep ? "/second-step?" : $"/sign-in?failed={provider.Provider}&", place);
+            : Page(refusal == AccountRefusals.SignInSecondStep ? "/second-step?" : $"/sign-in?failed={provider.Provider}&", place);
     }
 
     /// <summary>Only a path of the hub, whoever wrote the link. A header takes ASCII alone.</summary>

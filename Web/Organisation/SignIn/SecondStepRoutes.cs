@@ -22,7 +22,7 @@ public sealed class SecondStepRoutes : IRoutes
     {
         if (await desk.WaitingAsync(context) is not var (id, entrant))
         {
-            return Rulebook.SignInAgain;
+            return AccountRefusals.SignInAgain;
         }
 
         var held = await factors.Of(entrant.Member);
@@ -34,13 +34,13 @@ public sealed class SecondStepRoutes : IRoutes
     {
         if (await desk.WaitingAsync(context) is not var (id, entrant))
         {
-            return Rulebook.SignInAgain;
+            return AccountRefusals.SignInAgain;
         }
 
         var (member, code) = (entrant.Member, asked.Code ?? "");
-        var (refusal, wait) = asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : Rulebook.FactorPasskey, null)
+        var (refusal, wait) = asked.Passkey is { } answer ? (await SignsAsync(answer) ? null : AccountRefusals.FactorPasskey, null)
             : code.Count(char.IsLetterOrDigit) <= AppDigits ? await factors.TryApp(member, code)
-            : (await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code)) ? null : Rulebook.FactorWrong, (TimeSpan?)null);
+            : (await factors.TryRecovery(member, hash => InitialCode.Verify(hash, code)) ? null : AccountRefusals.FactorWrong, (TimeSpan?)null);
         return await me.AnswerAsync(refusal is null ? await desk.FinishAsync(context, id, entrant) : new SignInOutcome(refusal, wait), cancellation);
 
         async Task<bool> SignsAsync(string answer) =>

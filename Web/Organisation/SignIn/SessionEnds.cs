@@ -11,7 +11,7 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
     {
         var ended = await accounts.Open(member, session, was, hash, CancellationToken.None);
         cache.Forget(Tell(member, ended));
-        return ended is not null ? null : await accounts.IsLocked(member) ? Rulebook.AccountLocked : Rulebook.SignInWrong;
+        return ended is not null ? null : await accounts.IsLocked(member) ? AccountRefusals.Locked : AccountRefusals.SignInWrong;
     }
 
     /// <summary>Closes what was open under sessions that have just been deleted.</summary>
@@ -27,7 +27,7 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
         var ended = await accounts.Change(member, was, hash, keep, CancellationToken.None);
         Tell(member, ended);
         cache.ForgetMember(member);
-        return ended is null ? Rulebook.PasswordWrong : null;
+        return ended is null ? AccountRefusals.PasswordWrong : null;
     }
 
     /// <summary>Puts a new sign-in code (already hashed) in the place of the password: every session ends.</summary>
@@ -44,7 +44,7 @@ public sealed class SessionEnds(AccountService accounts, SessionCache cache, IGr
         var ended = await accounts.Recover(code, hash, clock.Now(), CancellationToken.None);
         Tell(code.Member, ended);
         cache.ForgetMember(code.Member);
-        return ended is null ? Rulebook.AddressCode : null;
+        return ended is null ? AccountRefusals.AddressCode : null;
     }
 
     /// <summary>The member's second factors have changed, and with them what their sessions may do. These were deleted.</summary>

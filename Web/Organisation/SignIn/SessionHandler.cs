@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using System.Text.Encodings.Web;
+using Grains.Organisation;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
@@ -46,5 +47,5 @@ public sealed class SessionHandler(
         Answers.Write(Context, Rulebook.NotSignedIn);
 
     protected override Task HandleForbiddenAsync(AuthenticationProperties properties) =>
-        Answers.Write(Context, Context.User.MustEnrol() ? Rulebook.FactorRequired : Context.User.MustChange() ? Rulebook.PasswordMustChange : Rulebook.NotFound);
+        Answers.Write(Context, Context.User.MustEnrol() ? AccountRefusals.FactorRequired : Context.User.MustChange() ? AccountRefusals.PasswordMustChange : Rulebook.NotFound);
 }

@@ -24,7 +24,7 @@ public sealed class SignInDesk(
         var address = Throttle.AddressOf(context);
         if (throttle.Count(address) is { } busy)
         {
-            return new SignInOutcome(Rulebook.SignInTooMany, busy);
+            return new SignInOutcome(AccountRefusals.SignInTooMany, busy);
         }
 
         var row = await (number.Length == RegistrationNumber.Length ? accounts.Find(number, cancellation) : accounts.FindByPhone(number, cancellation));
@@ -36,12 +36,12 @@ public sealed class SignInDesk(
         using var place = throttle.Place(source);
         if (!place.IsAcquired)
         {
-            return new SignInOutcome(Rulebook.SignInTooMany, SignInThrottle.PlaceWait);
+            return new SignInOutcome(AccountRefusals.SignInTooMany, SignInThrottle.PlaceWait);
         }
 
         if (throttle.Try(number, source, hash) is { } wait)
         {
-            return new SignInOutcome(Rulebook.SignInTooMany, wait);
+            return new SignInOutcome(AccountRefusals.SignInTooMany, wait);
         }
 
         using var turn = await throttle.TurnAsync(known is not null, cancellation);
@@ -53,12 +53,12 @@ public sealed class SignInDesk(
         var verdict = passwords.Check(hash, password);
         if (!verdict.Right)
         {
-            return new SignInOutcome(Rulebook.SignInWrong);
+            return new SignInOutcome(AccountRefusals.SignInWrong);
         }
 
         if (row!.MustChange && await accounts.HasExpiredCode(row.Member, clock.Now(), cancellation))
         {
-            return new SignInOutcome(Rulebook.SignInCodeExpired);
+            return new SignInOutcome(AccountRefusals.SignInCodeExpired);
         }
 
         throttle.Right(number, source);
@@ -71,17 +71,17 @@ public sealed class SignInDesk(
         var (member, session) = (context.User.Member(), context.User.Session());
         if (throttle.Try(member, session, hash) is { } wait)
         {
-            return Answers.Refused(Rulebook.SignInTooMany, wait);
+            return Answers.Refused(AccountRefusals.SignInTooMany, wait);
         }
 
         using var turn = await throttle.TurnAsync(known: true, cancellation);
         if (!turn.IsAcquired || !passwords.Check(hash, password).Right)
         {
-            return Answers.Refused(turn.IsAcquired ? Rulebook.PasswordWrong : Rulebook.Busy);
+            return Answers.Refused(turn.IsAcquired ? AccountRefusals.PasswordWrong : Rulebook.Busy);
         }
 
         throttle.Right(member, session);
-        return await accounts.HasExpiredCode(member, clock.Now(), cancellation) ? Answers.Refused(Rulebook.SignInCodeExpired) : null;
+        return await accounts.HasExpiredCode(member, clock.Now(), cancellation) ? Answers.Refused(AccountRefusals.SignInCodeExpired) : null;
     }
 
     /// <summary>A provider has said that this is the member.</summary>
@@ -102,7 +102,7 @@ public sealed class SignInDesk(
     {
         context.Response.Cookies.Delete(HalfCookie, SessionCookie.Options(context.Request, null));
         var outcome = await halves.Spend(id) ? await OpenAsync(context, entrant, entrant.Hash) : null;
-        return outcome is null || outcome.Refusal == Rulebook.SignInWrong ? new SignInOutcome(Rulebook.SignInAgain) : outcome;
+        return outcome is null || outcome.Refusal == AccountRefusals.SignInWrong ? new SignInOutcome(AccountRefusals.SignInAgain) : outcome;
     }
 
     // Whoever has a second factor is asked for it on every way in: after a reset, and when the company vouches for them.
@@ -117,7 +117,7 @@ public sealed class SignInDesk(
         var stronger = rehashed is not null && await accounts.Rehash(entrant.Member, entrant.Hash, rehashed);
         await halves.Keep(SessionToken.IdOf(token), stronger ? entrant with { Hash = rehashed! } : entrant);
         context.Response.Cookies.Append(HalfCookie, token, SessionCookie.Options(context.Request, HalfSignIns.Life));
-        return new SignInOutcome(Rulebook.SignInSecondStep);
+        return new SignInOutcome(AccountRefusals.SignInSecondStep);
     }
 
     /// <param name="kept">The hash to keep: the entrant's, or a stronger one of the same password.</param>

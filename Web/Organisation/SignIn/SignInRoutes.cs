@@ -29,7 +29,7 @@ public sealed class SignInRoutes : IRoutes
         var number = RosterWords.ToTypedPhone(asked.Number);
         if (number is null && RegistrationNumber.Parse(asked.Number, out number) is { } malformed)
         {
-            return Answers.Refused(malformed == Rulebook.NumberShape ? Rulebook.SignInShape : malformed);
+            return Answers.Refused(malformed == RightRefusals.NumberShape ? AccountRefusals.SignInShape : malformed);
         }
 
         var device = DeviceName(asked.Device, context.Request);

@@ -21,14 +21,14 @@ public sealed class CatalogueRoutes : IRoutes
 
     private static async Task<Answer<PeriodFigures>> Figures(string id, string? period, Acting by, StatisticsDoor door, Catalogue catalogue, CancellationToken cancellation) =>
         await door.OpenAsync(id, by.Actor.Member, Line.Sector, cancellation) is not { } place ? Rulebook.NotFound
-        : !place.Officer ? Rulebook.OfficerOnly
+        : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } asked ? Rulebook.Invalid
         : await catalogue.Figures(place.Node, asked, cancellation);
 
     private static async Task<Answer<FigureParts>> Parts(
         string id, string? figure, string? period, int? offset, Acting by, StatisticsDoor door, Catalogue catalogue, CancellationToken cancellation) =>
         await door.OpenAsync(id, by.Actor.Member, Line.Sector, cancellation) is not { } place ? Rulebook.NotFound
-        : !place.Officer ? Rulebook.OfficerOnly
+        : !place.Officer ? RightRefusals.OfficerOnly
         : Period.Parse(period) is not { } asked || catalogue.Find(figure) is not { } definition || offset < 0 ? Rulebook.Invalid
         : await catalogue.Parts(definition, place.Node, asked, offset ?? 0, cancellation);
 }

@@ -14,7 +14,7 @@ public sealed class CoverageDoor(IOrganisationStore organisation, StatisticsDoor
     {
         var highest = by.Offices.Where(static it => Rights.IsOfficer(it.Role) && it.Path.StartsWith("/b-", StringComparison.Ordinal))
             .OrderBy(it => Rights.AskPersonnel(by, it.Path) is not null).ThenBy(static it => it.Path.Length).FirstOrDefault();
-        return highest is null ? (null, Rulebook.OfficerOnly)
+        return highest is null ? (null, RightRefusals.OfficerOnly)
             : await organisation.Node(string.IsNullOrEmpty(node) ? highest.Node : node, cancellation) is { } top
                 && (Rights.IsOfficerOf(by, top.Path) || await figures.OpenAsync(top.Id, by.Member, Line.Sector, cancellation) is { Officer: true }) ? (top, null)
             : (null, Rulebook.NotFound);

@@ -59,7 +59,7 @@ public sealed class StatisticsRoutes : IRoutes
 
         if (!place.Names)
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         if (await looks.NoteAsync(place.Actor.Member, CountsActions.Names, id, $"{wanted} {where}") is { } refusal)

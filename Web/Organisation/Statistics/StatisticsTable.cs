@@ -26,7 +26,7 @@ public sealed class StatisticsTable(
 
         if (!place.Officer)
         {
-            return Answers.Refused(Rulebook.OfficerOnly);
+            return Answers.Refused(RightRefusals.OfficerOnly);
         }
 
         if (await looks.NoteAsync(place.Actor.Member, file.Action, id, file.Ending) is { } refusal)

@@ -28,7 +28,7 @@ public sealed class TokenGate(RequestDelegate next, ApiTokens tokens)
         var route = $"{context.Request.Method} {(context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
         if (token is null || !TokenDoors.All.TryGetValue(route, out var scope) || !token.Scopes.Contains(scope) || (token.Member is null && route != TokenDoors.ChatPost))
         {
-            await Answers.Write(context, token is null ? Rulebook.TokenUnknown : Rulebook.TokenScope);
+            await Answers.Write(context, token is null ? TokenRefusals.Unknown : TokenRefusals.Scope);
             return;
         }
 

@@ -50,7 +50,7 @@ public sealed class TreeRoutes : IRoutes
 
         if (string.IsNullOrEmpty(parent))
         {
-            return by.Actor.Offices.Any(static o => Rights.IsOfficer(o.Role)) ? new TreePageView(await Own(by, tree, cancellation), null) : Rulebook.OfficerOnly;
+            return by.Actor.Offices.Any(static o => Rights.IsOfficer(o.Role)) ? new TreePageView(await Own(by, tree, cancellation), null) : RightRefusals.OfficerOnly;
         }
 
         if (await tree.Seen(by, parent, cancellation) is not { } node)

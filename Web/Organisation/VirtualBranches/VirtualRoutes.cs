@@ -72,7 +72,7 @@ public sealed class VirtualRoutes : IRoutes
 
     private static async Task<Answer<VirtualDoneView>> Found(FoundVirtual asked, Actor by, IGrainFactory grains, bool hasId)
     {
-        var (refusal, result) = hasId ? await grains.GetGrain<IBranchGrain>(asked.Id!).Submit(by, asked) : new(Rulebook.VirtualId, "");
+        var (refusal, result) = hasId ? await grains.GetGrain<IBranchGrain>(asked.Id!).Submit(by, asked) : new(VirtualRefusals.Id, "");
         return refusal is null ? Answers.Created(new VirtualDoneView(result)) : refusal;
     }
 
@@ -80,7 +80,7 @@ public sealed class VirtualRoutes : IRoutes
     {
         if (Rights.AskOperator(by) is not null)
         {
-            return Rulebook.OperatorOnly;
+            return RightRefusals.OperatorOnly;
         }
 
         var (members, secretaries) = await queries.Signers(cancellation);
@@ -108,7 +108,7 @@ public sealed class VirtualRoutes : IRoutes
             .OrderBy(static p => p.Length).FirstOrDefault();
         if (path is null || q?.Length > Shape.IdMost)
         {
-            return path is null ? Rulebook.OfficerOnly : Rulebook.Invalid;
+            return path is null ? RightRefusals.OfficerOnly : Rulebook.Invalid;
         }
 
         var (root, word, from) = (Rights.AskOperator(by) is null, PlainText.Clean(q), await After(queries, after, cancellation));
@@ -161,7 +161,7 @@ public sealed class VirtualRoutes : IRoutes
         string id, Acting by, VirtualQueries queries, Looks looks, string? after, CancellationToken cancellation)
     {
         var row = await Open(id, queries, cancellation);
-        if ((row is null ? Rulebook.NotFound : row.Secretary != by.Actor.Member ? Rulebook.VirtualLeaderOnly
+        if ((row is null ? Rulebook.NotFound : row.Secretary != by.Actor.Member ? VirtualRefusals.LeaderOnly
             : await looks.NoteAsync(by.Actor.Member, VirtualActions.Requests, id, "")) is { } refusal)
         {
             return refusal;
@@ -183,7 +183,7 @@ public sealed class VirtualRoutes : IRoutes
 
         var by = acting.Actor;
         var leads = row.Secretary == by.Member;
-        if ((!leads && !row.IsUnder(by) ? Rulebook.VirtualLeaderOnly : q?.Length > Shape.IdMost || after?.Length > Shape.IdMost ? Rulebook.Invalid
+        if ((!leads && !row.IsUnder(by) ? VirtualRefusals.LeaderOnly : q?.Length > Shape.IdMost || after?.Length > Shape.IdMost ? Rulebook.Invalid
             : await looks.NoteAsync(by.Member, VirtualActions.Members, id, string.IsNullOrEmpty(q) ? "" : "search")) is { } refusal)
         {
             return refusal;

@@ -28,7 +28,7 @@ public sealed class CardRoutes : IRoutes
     }
 
     private static async Task<Answer<CardsView>> Desk(Acting by, CardService cards, CancellationToken cancellation) =>
-        TransferRights.NodesOf(by) is { Length: > 0 } nodes ? new CardsView(await cards.OfNodes(nodes, cancellation)) : Rulebook.OfficerOnly;
+        TransferRights.NodesOf(by) is { Length: > 0 } nodes ? new CardsView(await cards.OfNodes(nodes, cancellation)) : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Card>> Ask(AskCard asked, Acting by, CardService cards, CancellationToken cancellation) =>
         await cards.Ask(by, asked) ?? (await cards.Open(by, asked.Id!, cancellation) is { } card ? Answers.Created(card) : Rulebook.NotFound);

@@ -30,7 +30,7 @@ public sealed class CensusRoutes : IRoutes
         string id, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
         await door.OpenAsync(id, context.User.Member(), cancellation) is not { } place ? Rulebook.NotFound
         : place.Officer ? Answers.Ok(await censuses.OfNode(place.Node.Path, cancellation))
-        : Rulebook.OfficerOnly;
+        : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<Census>> Open(
         OpenCensus asked, HttpContext context, NodeDoor door, CensusService censuses, CancellationToken cancellation) =>
@@ -95,7 +95,7 @@ public sealed class CensusRoutes : IRoutes
         // A member learns of the own line only.
         return await censuses.Answer(by, id, member, asked) is { } refusal ? refusal
             : Array.Find(await censuses.Own(member, cancellation), own => own.Census.Id == id) is { } line ? line
-            : Rulebook.CensusClosed;
+            : CensusRefusals.Closed;
     }
 
     private static async Task<Answer<Census>> Close(string id, Acting by, CensusService censuses, CancellationToken cancellation) =>

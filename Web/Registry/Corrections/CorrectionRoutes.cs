@@ -29,7 +29,7 @@ public sealed class CorrectionRoutes : IRoutes
         var paths = DataRights.Rolls(by);
         if (paths.Count == 0)
         {
-            return Rulebook.DataRolls;
+            return RightRefusals.DataRolls;
         }
 
         var now = clock.Now().ToUnixTimeMilliseconds();

@@ -38,7 +38,7 @@ public sealed class DeclarationRoutes : IRoutes
     {
         if (context.User.Identity?.IsAuthenticated == true)
         {
-            return context.User.MustChange() ? Rulebook.PasswordMustChange
+            return context.User.MustChange() ? AccountRefusals.PasswordMustChange
                 : Shape.ClientId(asked.RequestId) && await organisation.Actor(context.User.Member(), cancellation) is { } actor
                 ? Answers.Done(await declarations.Declare(Receipt.IdOf(actor.Member, asked.RequestId), actor, asked, null))
                 : Rulebook.Invalid;
@@ -68,7 +68,7 @@ public sealed class DeclarationRoutes : IRoutes
     {
         if (DeskScope.PathsOf(by) is not { Length: > 0 } paths)
         {
-            return Rulebook.PersonnelOnly;
+            return RightRefusals.PersonnelOnly;
         }
 
         if (await looks.NoteAsync(by.Actor.Member, DeclarationActions.Look, by.Actor.Node, "waiting") is { } refusal)

@@ -64,7 +64,7 @@ public sealed class PocketDoor(IOrganisationStore organisation, Looks looks) : I
     {
         if (by.Offices.Where(TransferRights.Holds).MinBy(static office => office.Path.Length) is not { } highest)
         {
-            return (null, Rulebook.OfficerOnly);
+            return (null, RightRefusals.OfficerOnly);
         }
 
         return await organisation.Node(node ?? highest.Node, cancellation) is not { } top || !TransferRights.Covers(by, top.Path) ? (null, Rulebook.NotFound)

@@ -11,7 +11,7 @@ public sealed class TransferMedia(TransferQueries transfers, IOrganisationStore 
 
     public async Task<Refusal?> AskUploadAsync(MediaPlace place, string member, CancellationToken cancellation) =>
         await TransferAsync(place.Id, member, cancellation) is not { } transfer ? Rulebook.NotFound
-        : TransferPath.IsRunning(transfer.State) ? null : Rulebook.TransferClosed;
+        : TransferPath.IsRunning(transfer.State) ? null : TransferRefusals.Closed;
 
     public async Task<bool> MaySeeAsync(MediaRow row, string member, CancellationToken cancellation) =>
         await TransferAsync(row.Transfer!, member, cancellation) is not null;

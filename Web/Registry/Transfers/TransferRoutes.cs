@@ -50,14 +50,14 @@ public sealed class TransferRoutes : IRoutes
     private static async Task<Answer<DeskTransfersView>> Desk(Acting by, TransferQueries transfers, bool all = false, CancellationToken cancellation = default) =>
         TransferRights.NodesOf(by) is { Length: > 0 } nodes
             ? new DeskTransfersView(all ? await transfers.Involved(by, nodes, cancellation) : await transfers.Waiting(by, nodes, cancellation))
-            : Rulebook.OfficerOnly;
+            : RightRefusals.OfficerOnly;
 
     private static async Task<Answer<UnitPreviewView>> Unit(
         Acting by, TransferQueries transfers, IOrganisationStore organisation, string? source, string? target, CancellationToken cancellation)
     {
         if (TransferRights.NodesOf(by).Length == 0)
         {
-            return Rulebook.OfficerOnly;
+            return RightRefusals.OfficerOnly;
         }
 
         if (await organisation.Node(source ?? "", cancellation) is not { } from || !TransferRights.Covers(by, from.Path)
@@ -79,14 +79,14 @@ public sealed class TransferRoutes : IRoutes
     /// <summary>Whom a unit's case moves: a named list for its organisers, each look on record.</summary>
     private static async Task<Answer<MovedView>> Members(string id, Acting by, TransferQueries transfers, Looks looks, CancellationToken cancellation) =>
         await transfers.Open(by, id, cancellation) is not { } it ? Rulebook.NotFound
-        : it.As is TransferSide.Member or TransferSide.Above ? Rulebook.OfficerOnly
+        : it.As is TransferSide.Member or TransferSide.Above ? RightRefusals.OfficerOnly
         : await looks.NoteAsync(by.Actor.Member, TransferActions.MembersLook, id, "") is { } refusal ? refusal
         : new MovedView(await transfers.Names(id, cancellation));
 
     private static async Task<Answer<TransferPageView>> Paper([AsParameters] CaseCall on, PutPaper asked, TransferMedia pictures) =>
         asked.Slot is null || !Shape.Id(asked.Media) ? Rulebook.Invalid
         : await pictures.PaperAsync(on.Id, on.By.Actor.Member, asked.Media, on.Cancellation) is { } picture ? await on.Do(asked with { Sha256 = picture.Sha256 })
-        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound : Rulebook.TransferPaper;
+        : await on.Transfers.Open(on.By, on.Id, on.Cancellation) is null ? Rulebook.NotFound : TransferRefusals.Paper;
 }
 
 /// <summary>A member's transfers and activity cards.</summary>

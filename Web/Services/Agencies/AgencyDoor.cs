@@ -1,3 +1,4 @@
+using Grains.Cases;
 using Grains.Services;
 using Microsoft.AspNetCore.Http;
 using Web.Cases;
@@ -27,6 +28,6 @@ public sealed class AgencyDoor(AgencyLinks links, CodeTries tries) : IFeature
     {
         var (contact, wait) = await tries.Open(context, typed, code => links.Find(code, context.RequestAborted));
         return contact is not null && context.User.SignedIn() is { } member && await links.IsKeptBy(member, contact, context.RequestAborted)
-            ? (null, Answers.Refused(Rulebook.CaseCodeOfficer)) : (contact, wait);
+            ? (null, Answers.Refused(CaseRefusals.CodeOfficer)) : (contact, wait);
     }
 }

@@ -37,7 +37,7 @@ public sealed class VenueRoutes : IRoutes
     {
         CoordinateSystem? named = Enum.GetValues<CoordinateSystem>().Cast<CoordinateSystem?>().FirstOrDefault(it => $"{it}".Equals(system, StringComparison.OrdinalIgnoreCase));
         return VenueSheet.Ask(by, id, named)
-            ?? await TableUpload.Take<VenuesImported>(context, FileMost, Rulebook.VenueFile, async (file, choices) =>
+            ?? await TableUpload.Take<VenuesImported>(context, FileMost, VenueRefusals.File, async (file, choices) =>
                 Answers.Either(await sheet.Import(by, requestId, id, named!.Value, file, choices, write: check != true)));
     }
 }

@@ -36,7 +36,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     public void ReadMarkdown(string markdown)
     {
         var text = SetPicturesAside(markdown);
-        var document = text.Length <= MaxMarkdown ? Markdown.Parse(text, Pipeline) : throw new ImportRefusedException(Rulebook.StudyImportLength);
+        var document = text.Length <= MaxMarkdown ? Markdown.Parse(text, Pipeline) : throw new ImportRefusedException(StudyRefusals.ImportLength);
         if (document is [Markdig.Extensions.Yaml.YamlFrontMatterBlock, ..])
         {
             prose.Drop(Dropped.AuthorData);
@@ -77,7 +77,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     private string SetPicturesAside(string text) => DataUri().Replace(text, match =>
     {
         _embedded.Add(match.Groups[1]);
-        return _embedded.Count <= StudyRules.TextCodePoints ? $"{Embedded}{_embedded.Count - 1}" : throw new ImportRefusedException(Rulebook.StudyImportLength);
+        return _embedded.Count <= StudyRules.TextCodePoints ? $"{Embedded}{_embedded.Count - 1}" : throw new ImportRefusedException(StudyRefusals.ImportLength);
     });
 
     private void Read(string html)
@@ -130,7 +130,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
                 // A new element has no parent yet, so the one before it tells the depth.
                 if (previous?.GetAncestors().Count() > ProseWriter.MaxDepth || GC.GetAllocatedBytesForCurrentThread() > budget)
                 {
-                    throw new ImportRefusedException(Rulebook.StudyImportLength);
+                    throw new ImportRefusedException(StudyRefusals.ImportLength);
                 }
 
                 previous = element;
@@ -142,7 +142,7 @@ internal sealed partial class HtmlReader(ProseWriter prose, CancellationToken ca
     {
         if (depth > ProseWriter.MaxDepth)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
 
         foreach (var node in parent.ChildNodes)

@@ -165,7 +165,7 @@ internal sealed partial class ProseWriter
     {
         if (++_picturesTried > MaxPictures)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
 
         if (bytes is null || SmallPicture.From(bytes, InItem) is not { } picture)
@@ -194,7 +194,7 @@ internal sealed partial class ProseWriter
 
         TakeTitle();
         var body = PlainText.Clean(string.Join('\n', _lines), lines: true);
-        return PlainText.CodePoints(body) > StudyRules.TextCodePoints ? throw new ImportRefusedException(Rulebook.StudyImportLength)
+        return PlainText.CodePoints(body) > StudyRules.TextCodePoints ? throw new ImportRefusedException(StudyRefusals.ImportLength)
             : new ImportedText(Title, body, [.. _dropped.Select(static it => new DroppedCount(it.Key, it.Value))]);
     }
 
@@ -243,7 +243,7 @@ internal sealed partial class ProseWriter
     {
         if ((_length += units) > 2 * StudyRules.TextCodePoints)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Grains.Study;
 using MimeKit;
 
 namespace Web.Study;
@@ -26,7 +27,7 @@ internal static partial class SavedPage
         // Each part begins with such a line, and costs memory however small it is.
         if (file.AsSpan().Count("\n--"u8) > MaxParts)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
 
         var start = StartOf(file);
@@ -36,7 +37,7 @@ internal static partial class SavedPage
         // The other pages are what its frames show.
         var page = parts.Prepend((message.Body as MultipartRelated)?.Root as MimePart)
             .FirstOrDefault(static it => it is not null && it.ContentType.IsMimeType("text", "html"))
-            ?? throw new ImportRefusedException(Rulebook.StudyImportType);
+            ?? throw new ImportRefusedException(StudyRefusals.ImportType);
         var home = Uri.TryCreate(page.Headers[HeaderId.ContentLocation], UriKind.Absolute, out var address)
             ? address : new Uri("thismessage:/");
         var named = parts.SelectMany(part => NamesOf(part).Select(name => (Name: Resolved(home, name), Part: part)))

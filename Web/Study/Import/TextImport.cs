@@ -1,4 +1,5 @@
 using System.Xml;
+using Grains.Study;
 using Web.Core;
 
 namespace Web.Study;
@@ -34,7 +35,7 @@ internal static class TextImport
         }
         catch (Exception fault) when (fault is InvalidDataException or IOException or XmlException or FormatException or ArgumentException or NotSupportedException)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportType);
+            throw new ImportRefusedException(StudyRefusals.ImportType);
         }
 
         return prose;
@@ -45,7 +46,7 @@ internal static class TextImport
         if (string.IsNullOrWhiteSpace(text) || extension == ".docx" || text.Contains('\0', StringComparison.Ordinal)
             || text.StartsWith("%PDF", StringComparison.Ordinal) || text.StartsWith(@"{\rtf", StringComparison.Ordinal))
         {
-            throw new ImportRefusedException(Rulebook.StudyImportType);
+            throw new ImportRefusedException(StudyRefusals.ImportType);
         }
 
         if (extension is ".html" or ".htm" || (extension is not (".md" or ".markdown") && text.AsSpan().TrimStart() is ['<', ..]))

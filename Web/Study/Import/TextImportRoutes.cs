@@ -34,7 +34,7 @@ public sealed class TextImportRoutes : IRoutes
 
         if (context.Request.ContentLength > TextImport.MaxFileBytes)
         {
-            return Rulebook.StudyImportSize;
+            return StudyRefusals.ImportSize;
         }
 
         using var turn = await allowance.AskAsync(by.Actor.Member, context.Request.ContentLength ?? TextImport.MaxFileBytes, ownLimit: false, cancellation);
@@ -46,7 +46,7 @@ public sealed class TextImportRoutes : IRoutes
         await using var spool = spools.Create();
         if (!await Spool.CopyAsync(context.Request.Body, spool, TextImport.MaxFileBytes, cancellation))
         {
-            return Rulebook.StudyImportSize;
+            return StudyRefusals.ImportSize;
         }
 
         try
@@ -74,7 +74,7 @@ public sealed class TextImportRoutes : IRoutes
         }
         catch (OperationCanceledException) when (limit.IsCancellationRequested)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
         finally
         {

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
+using Grains.Study;
 
 namespace Web.Study;
 
@@ -23,7 +24,7 @@ internal sealed class WordPackage
 
     public WordPackage(ZipArchive zip) =>
         _zip = zip.Entries.Count > MaxEntries || zip.Entries.Sum(static entry => (double)(ulong)entry.Length) > MaxUnpacked
-            ? throw new ImportRefusedException(Rulebook.StudyImportSize) : zip;
+            ? throw new ImportRefusedException(StudyRefusals.ImportSize) : zip;
 
     /// <summary>Reads no more than the archive declares, so a false size gains nothing.</summary>
     public byte[]? Bytes(string? part, int max)
@@ -35,7 +36,7 @@ internal sealed class WordPackage
 
         if (entry.Length > max || (_unpacked += entry.Length) > MaxUnpacked)
         {
-            throw new ImportRefusedException(Rulebook.StudyImportLength);
+            throw new ImportRefusedException(StudyRefusals.ImportLength);
         }
 
         var bytes = new byte[entry.Length];
@@ -56,7 +57,7 @@ internal sealed class WordPackage
         {
             if (scan.Depth > ProseWriter.MaxDepth || (_nodes += 1 + scan.AttributeCount) > MaxXmlNodes)
             {
-                throw new ImportRefusedException(Rulebook.StudyImportLength);
+                throw new ImportRefusedException(StudyRefusals.ImportLength);
             }
         }
 

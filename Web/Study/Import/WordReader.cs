@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml.Linq;
+using Grains.Study;
 
 namespace Web.Study;
 
@@ -35,7 +36,7 @@ internal sealed class WordReader
         using var zip = new ZipArchive(new MemoryStream(file));
         var package = new WordPackage(zip);
         var main = PartOf(package.Relations(""), "officeDocument") ?? "word/document.xml";
-        var body = package.Xml(main).Child("body") ?? throw new ImportRefusedException(Rulebook.StudyImportType);
+        var body = package.Xml(main).Child("body") ?? throw new ImportRefusedException(StudyRefusals.ImportType);
         if (package.Xml("docProps/core.xml")?.Elements().Any(static it => it is { Name.LocalName: "creator" or "lastModifiedBy", Value.Length: > 0 }) == true)
         {
             prose.Drop(Dropped.AuthorData);

@@ -22,7 +22,7 @@ public sealed class MonthRoutes : IRoutes
         api.MapGet("/filings", async Task<Answer<ReceivedFilings>> (Acting by, ReceivedQueries received, TimeProvider clock, CancellationToken cancellation) =>
             DataRights.Rolls(by) is { Count: > 0 } paths
                 ? await received.Of([.. paths.Select(static path => path.Split('/', StringSplitOptions.RemoveEmptyEntries)[^1])], clock.Now(), cancellation)
-                : Rulebook.DataFilings);
+                : RightRefusals.DataFilings);
         api.MapGet("/corrections/{id}/line", async Task<Answer<MonthLine>> (
             string id, Acting by, CorrectionService corrections, MonthLines lines, Looks looks, CancellationToken cancellation) =>
             await corrections.Deciding(by, id) is not { Field: CorrectionField.Figure } found ? Rulebook.NotFound

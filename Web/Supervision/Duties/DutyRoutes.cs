@@ -21,7 +21,7 @@ public sealed class DutyRoutes : IRoutes
             await door.OpenAsync(id, by.Actor, cancellation) is { } place && !OutsideTree.IsOutside(place.Node.Path) ? await month.Of(place.Node) : Rulebook.NotFound);
         api.MapGet("/nodes/{id}/duties", Year);
         api.MapGet("/nodes/{id}/duties/proposal", ([AsParameters] YearCall on, DutyYears years, string? duty) =>
-            on.Read<DutyProposal>(async node => await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal ? proposal : Rulebook.DutyNoGathering));
+            on.Read<DutyProposal>(async node => await years.Propose(node, duty ?? DutyIds.ThemeDay) is { } proposal ? proposal : DutyRefusals.NoGathering));
         api.MapGet("/nodes/{id}/duties/branches", ([AsParameters] YearCall on, BranchTable table, string? after, CancellationToken cancellation, bool help = false) =>
             on.Read<BranchStandings>(async node => await table.Below(node, help, after, cancellation)));
         api.MapGet("/nodes/{id}/duties/people", People);
@@ -73,7 +73,7 @@ public sealed record YearCall(string Id, Acting By, NodeDoor Door)
 
     private async Task<(Refusal? Refusal, NodeRow? Node)> Open() =>
         await Door.OpenAsync(Id, By.Actor, default) is not { Node: var node } || OutsideTree.IsOutside(node.Path) ? (Rulebook.NotFound, null)
-        : (Rights.IsOfficerOf(By, node.Path) ? null : Rulebook.OfficerOnly, node);
+        : (Rights.IsOfficerOf(By, node.Path) ? null : RightRefusals.OfficerOnly, node);
 }
 
 /// <summary>Every version of the list of duties, the oldest first.</summary>

@@ -38,7 +38,7 @@ public sealed class EnterpriseContactRoutes : IRoutes
 
     private static async Task<Answer<ContactPage>> Page(
         ByLink asked, ContactService contacts, ContractService contracts, SelectionQueries selections, AttestationQueries attestations, CancellationToken cancellation) =>
-        await contacts.Holder(asked.Link, cancellation) is not { } it ? Rulebook.LinkInvalid : new ContactPage(
+        await contacts.Holder(asked.Link, cancellation) is not { } it ? ContactRefusals.LinkInvalid : new ContactPage(
             it.Name, it.EnterpriseName, it.NodeName, it.Until, await contracts.Of(it, cancellation), await selections.Of(it), await attestations.Of(it));
 }
 

@@ -38,7 +38,7 @@ public sealed class SecretaryFileRoutes : IRoutes
     {
         var file = await files.Read(by, id, year, cancellation);
         var refusal = file is not { IsSecretary: true } ? Rulebook.NotFound
-            : file.Debrief is null ? Rulebook.DebriefEarly
+            : file.Debrief is null ? SecretaryFileRefusals.DebriefEarly
             : file.IsOwn ? await service.Fetched(file) : await looks.NoteAsync(by.Actor.Member, SecretaryFileActions.Export, id, $"{file.Year}");
         return refusal is not null ? Answers.Refused(refusal) : new Download(
             Results.File(DebriefDocument.Write(file!, calendar), DebriefDocument.ContentType),

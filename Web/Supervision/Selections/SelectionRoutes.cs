@@ -17,7 +17,7 @@ public sealed class SelectionRoutes : IRoutes
         open.MapGet("/vacancies/{id}", async (string id, SelectionQueries selections) => Answers.Found(await selections.Post(id)));
         open.MapPost("/vacancies/{id}/apply", async Task<Answer> (string id, EnterSelection asked, HttpContext context, DeclarationThrottle throttle, Candidates candidates) =>
             throttle.Count(Throttle.AddressOf(context)) is { } wait ? Answers.Refused(Rulebook.TooMany, wait) : Answers.Done(await candidates.Apply(null, id, asked)));
-        open.MapPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) => await selections.Own(asked) is { } own ? own : Rulebook.LinkInvalid);
+        open.MapPost("/applicant", async Task<Answer<OwnApplication>> (ByLink asked, SelectionQueries selections) => await selections.Own(asked) is { } own ? own : ContactRefusals.LinkInvalid);
         open.MapPost("/applicant/step", async (TakeCandidateStep asked, Candidates candidates) => Answers.Done(await candidates.Take(null, asked)));
         open.MapPost("/enterprise-contact/choice", async (ChooseCandidate asked, SelectionService selections) => Answers.Done(await selections.Choose(asked)));
 
@@ -25,7 +25,7 @@ public sealed class SelectionRoutes : IRoutes
         api.MapPost("/me/selections/step", async (TakeCandidateStep asked, Acting by, Candidates candidates) => Answers.Done(await candidates.Take(by, asked with { Link = null })));
 
         api.MapGet("/selections", async Task<Answer<SelectionPost[]>> (int? skip, Acting by, SelectionQueries selections) =>
-            DeskScope.PathsOf(by).Length == 0 ? Rulebook.PersonnelOnly : await selections.Of(by, skip ?? 0));
+            DeskScope.PathsOf(by).Length == 0 ? RightRefusals.PersonnelOnly : await selections.Of(by, skip ?? 0));
         api.MapPost("/selections", async Task<Answer<SelectionOpened>> (OpenSelection asked, Acting by, SelectionService selections) =>
             await selections.Open(by, asked) is var opened && opened.Refusal is { } refusal ? refusal : new SelectionOpened(opened.Result));
         api.MapGet("/selections/{id}", Read);

@@ -55,7 +55,7 @@ public sealed class TaskRoutes : IRoutes
         string id, string? requestId, bool? check, Acting by, TaskService tasks, TaskSheet sheet, HttpContext context)
     {
         var (refusal, book) = await tasks.Issued(by, id);
-        return refusal ?? await TableUpload.Take<TaskImport>(context, FileMost, Rulebook.TaskFile, async (file, choices) =>
+        return refusal ?? await TableUpload.Take<TaskImport>(context, FileMost, TaskRefusals.File, async (file, choices) =>
             Answers.Either(await sheet.Import(by, book!, requestId, file, choices, write: check != true)));
     }
 }
