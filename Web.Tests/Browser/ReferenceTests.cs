@@ -16,6 +16,7 @@ public sealed class ReferenceTests(DemoHub hub)
         await developer.Page.RunAndWaitForResponseAsync(() => developer.Page.GotoAsync("/api/reference#tag/members/POST/api/me/own/muted"), "**/openapi.json");
         var attempt = developer.Page.GetByRole(AriaRole.Button, new() { NameRegex = new("Test Request.*own.muted") }).First;
         await Expect(attempt).ToBeVisibleAsync();
+        await Expect(developer.Page.GetByText("Who may call:").First).ToBeVisibleAsync();
         await developer.ShootAsync("reference");
 
         await attempt.ClickAsync();

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
+using Web.Core;
 using Web.Tests.Support;
 
 namespace Web.Tests.Core;
@@ -42,6 +43,38 @@ public sealed class ApiDocumentTests(HubServer hub)
             let answers = operation.Value!["responses"]!.AsObject().Where(static it => it.Key[0] is '2' or '3').ToList()
             where answers.Count == 0 || answers.Exists(static it => it.Key is "200" or "201" && it.Value!["content"]?.AsObject().All(static type => type.Value!["schema"] is not null) != true)
             select $"{operation.Key} {path.Key}");
+    }
+
+    /// <summary>A new route needs a heading in the routes.md beside it.</summary>
+    [Fact]
+    public async Task Every_operation_has_one_note_and_no_note_names_a_missing_route()
+    {
+        var routes = RouteNotes.Operations(JsonNode.Parse(await File.ReadAllTextAsync(Known()))!).Keys;
+        var noted = RouteNotes.All().Select(static note => note.Route).ToList();
+
+        Assert.Empty(routes.Except(noted));
+        Assert.Empty(noted.Except(routes));
+        Assert.Distinct(noted);
+    }
+
+    [Fact]
+    public async Task The_reference_says_who_may_call_each_operation_and_changes_nothing_else()
+    {
+        using var caller = await hub.CallAsync(Tenant.Member);
+        var answer = (await caller.GetAsync("/api/reference/openapi.json")).Expect(HttpStatusCode.OK);
+        var reference = JsonNode.Parse(answer.Text)!;
+        var known = JsonNode.Parse(await File.ReadAllTextAsync(Known()))!;
+        var originals = RouteNotes.Operations(known);
+
+        foreach (var (route, operation) in RouteNotes.Operations(reference))
+        {
+            var description = (string?)operation["description"];
+            Assert.Matches(@"^\*\*Who may call:\*\* \S", description ?? route);
+            Assert.EndsWith((string?)originals[route]["description"] ?? "", description, StringComparison.Ordinal);
+            originals[route]["description"] = description;
+        }
+
+        Assert.True(JsonNode.DeepEquals(known, reference));
     }
 
     private static string Known() => Path.Combine(Repository.Root(), "Web", "ClientApp", "openapi.json");

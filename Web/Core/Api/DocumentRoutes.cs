@@ -16,7 +16,11 @@ public sealed class DocumentRoutes : IRoutes
 
     /// <summary>Nothing from outside: neither fonts nor anybody's services.</summary>
     private const string Start =
-        "Scalar.createApiReference('#page', { url: '/api/openapi.json', withDefaultFonts: false, telemetry: false, showDeveloperTools: 'never', hideClientButton: true, agent: { disabled: true }, mcp: { disabled: true } })";
+        "Scalar.createApiReference('#page', { url: '/api/reference/openapi.json', withDefaultFonts: false, "
+        + "telemetry: false, showDeveloperTools: 'never', hideClientButton: true, "
+        + "agent: { disabled: true }, mcp: { disabled: true } })";
+
+    private static readonly Lazy<byte[]> Annotated = new(RouteNotes.AnnotateDocument);
 
     public void Map(IEndpointRouteBuilder api)
     {
@@ -33,6 +37,7 @@ public sealed class DocumentRoutes : IRoutes
             headers.ContentSecurityPolicy = headers.ContentSecurityPolicy.ToString().Replace("style-src 'self'", "style-src 'self' 'unsafe-inline'", StringComparison.Ordinal);
             return Results.Text(Page, "text/html");
         });
+        docs.MapGet("/reference/openapi.json", static () => Results.Bytes(Annotated.Value, "application/json"));
         docs.MapGet("/reference/start.js", static () => Results.Text(Start, "text/javascript"));
         docs.MapGet("/reference/scalar.js", static (HttpContext context) =>
         {

@@ -1,0 +1,56 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace Web.Core;
+
+/// <summary>
+/// Reads the <c>routes.md</c> beside each feature's routes for the API reference. The notes stay out of
+/// <c>openapi.json</c>, so rewording one changes no contract.
+/// </summary>
+/// <remarks>
+/// A note is one or more headings such as <c>## GET /api/me</c>, then Markdown that begins with
+/// <c>**Who may call:**</c>.
+/// </remarks>
+internal static partial class RouteNotes
+{
+    public static IEnumerable<(string Route, string Text)> All() =>
+        from name in typeof(RouteNotes).Assembly.GetManifestResourceNames()
+        where name.EndsWith("routes.md", StringComparison.Ordinal)
+        from note in Note().Matches(ReadResource(name))
+        from route in note.Groups["route"].Captures
+        select (route.Value.Trim(), note.Groups["text"].Value.Trim());
+
+    /// <summary>The API document, with each note at the start of its operation's description.</summary>
+    public static byte[] AnnotateDocument()
+    {
+        var document = JsonNode.Parse(ReadResource("openapi.json"))!;
+        var operations = Operations(document);
+        foreach (var (route, text) in All())
+        {
+            if (operations.TryGetValue(route, out var operation))
+            {
+                operation["description"] = operation["description"] is { } own ? $"{text}\n\n{own}" : text;
+            }
+        }
+
+        return Encoding.UTF8.GetBytes(document.ToJsonString());
+    }
+
+    /// <summary>A document's operations by method and path, such as <c>GET /api/me</c>.</summary>
+    public static Dictionary<string, JsonNode> Operations(JsonNode document) =>
+        new(
+            from path in document["paths"]!.AsObject()
+            from method in path.Value!.AsObject()
+            select KeyValuePair.Create($"{method.Key.ToUpperInvariant()} {path.Key}", method.Value!)
+        );
+
+    private static string ReadResource(string name)
+    {
+        using var reader = new StreamReader(typeof(RouteNotes).Assembly.GetManifestResourceStream(name)!);
+        return reader.ReadToEnd();
+    }
+
+    [GeneratedRegex(@"(?:^## (?<route>.+)\s+)+(?<text>[\s\S]*?)(?=^## |\z)", RegexOptions.Multiline)]
+    private static partial Regex Note();
+}
