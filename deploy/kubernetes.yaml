@@ -2,7 +2,7 @@
 #   kubectl create secret generic hub --from-literal=database='Host=…;Username=hub;Password=…;Database=hub'
 #   kubectl apply -f kubernetes.yaml
 # The ingress has to pass WebSockets and bodies of 210 MB on to the service hub. It needs no sticky sessions.
-# It must not log the paths of confidential reports: see docs/operations.md.
+# It must not log the paths of confidential reports: see docs/install.md.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
