@@ -19,14 +19,14 @@ for processor in "$@"; do
   folder=$out/$name
   say "building $name"
   rm -rf "$folder" "$out/published"
-  mkdir -p "$folder/docs"
+  mkdir -p "$folder"
   dotnet publish "$root/Silo" -c Release -r "linux-$processor" -o "$out/published" -p:ForArchive=true -p:BuildClient=false -nodeReuse:false -v quiet -tl:off >&2
   mv "$out/published/Silo" "$folder/hub"
 
-  cp -r "$root"/{LICENSE,CHANGELOG.md,deploy} "$root"/release/README*.md "$folder"
-  cp "$root"/docs/{operations,sizing,upgrading}.md "$folder/docs"
+  cp -r "$root"/{LICENSE,CHANGELOG.md,SECURITY.md,deploy,docs} "$root"/release/README*.md "$folder"
+  rm -r "$folder/docs/images"
   # Links to what is only in the sources become plain words.
-  sed -E '/\]\(docs\/operations/! s/\[([^]]+)\]\([^)]+\)/\1/g' "$root/SECURITY.md" >"$folder/SECURITY.md"
+  sed -i -E 's#\[([^]]+)\]\((Web\.Tests/|\.\./CONTRIBUTING)[^)]+\)#\1#g' "$folder/SECURITY.md" "$folder"/docs/*.md
   node "$root/release/components.mjs" "$root" "linux-$processor" "$version" "$folder"
   (cd "$folder" && find . -type f -printf '%P\0' | sort -z | xargs -0 sha256sum >"$out/sums" && mv "$out/sums" SHA256SUMS)
 
