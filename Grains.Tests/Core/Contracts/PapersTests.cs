@@ -2,9 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Grains.Tests.Core;
 
-/// <summary>The papers name tests; a promise whose test is gone is no promise.</summary>
+/// <summary>The manual stays short, its links work, and the tests that it names exist.</summary>
 public sealed partial class PapersTests
 {
+    private const int MaxPageBytes = 20_000;
+    private const int MaxManualBytes = 200_000;
+
     [Fact]
     public void Every_test_that_the_promises_name_exists()
     {
@@ -16,6 +19,60 @@ public sealed partial class PapersTests
         Assert.True(named.Count > 20);
         Assert.All(named, name => Assert.Contains($" {name}(", source, StringComparison.Ordinal));
     }
+
+    [Fact]
+    public void No_page_is_too_long() =>
+        Assert.DoesNotContain(Manual(), static page => new FileInfo(page).Length > MaxPageBytes);
+
+    [Fact]
+    public void The_manual_is_short_enough_to_finish() =>
+        Assert.InRange(Manual().Sum(static page => new FileInfo(page).Length), 1, MaxManualBytes);
+
+    [Fact]
+    public void Every_relative_link_leads_to_a_file_and_its_heading()
+    {
+        var links = (
+            from page in Manual().Concat(Directory.GetFiles(Repository.Root(), "*.md"))
+            from link in RelativeLink().Matches(InlineCode().Replace(WithoutCodeBlocks(page), ""))
+            select (Page: page, Target: link.Groups[1].Value)
+        ).ToList();
+        var broken = links.FindAll(static link => !Resolves(link.Page, link.Target));
+
+        Assert.NotEmpty(links);
+        Assert.True(broken.Count == 0, $"Broken links:\n{string.Join('\n', broken)}");
+    }
+
+    private static string[] Manual() =>
+        Directory.GetFiles(Path.Combine(Repository.Root(), "docs"), "*.md", SearchOption.AllDirectories);
+
+    private static bool Resolves(string page, string link)
+    {
+        var parts = link.Split('#', 2);
+        var target = parts[0].Length == 0 ? page : Path.Combine(Path.GetDirectoryName(page)!, parts[0]);
+        return parts.Length == 1 ? Path.Exists(target) : File.Exists(target) && Anchors(target).Contains(parts[1]);
+    }
+
+    /// <summary>The anchors that GitHub gives to a page's headings.</summary>
+    private static IEnumerable<string> Anchors(string page) =>
+        from heading in Heading().Matches(WithoutCodeBlocks(page))
+        select Punctuation().Replace(heading.Groups[1].Value, "").Replace(' ', '-').ToLowerInvariant();
+
+    private static string WithoutCodeBlocks(string page) => CodeBlock().Replace(File.ReadAllText(page), "");
+
+    [GeneratedRegex(@"\]\((?![a-z]+:)([^)\s]+)\)")]
+    private static partial Regex RelativeLink();
+
+    [GeneratedRegex("^#+ (.+)$", RegexOptions.Multiline)]
+    private static partial Regex Heading();
+
+    [GeneratedRegex(@"[^\w -]")]
+    private static partial Regex Punctuation();
+
+    [GeneratedRegex("```.*?```", RegexOptions.Singleline)]
+    private static partial Regex CodeBlock();
+
+    [GeneratedRegex(@"`[^`\n]*`")]
+    private static partial Regex InlineCode();
 
     [GeneratedRegex("`([A-Za-z0-9]+(?:_[A-Za-z0-9]+){2,})`")]
     private static partial Regex TestName();
