@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using Grains.Core;
+using Grains.Dues;
 
 namespace Grains.Tests.Core;
 
@@ -15,4 +17,15 @@ public sealed class RulebookTests
             Assert.EndsWith(".", rule.En, StringComparison.Ordinal);
         });
     }
+
+    [Fact]
+    public void Every_refusal_in_the_source_is_listed()
+    {
+        var declared = SourceFile.Of("Grains", "Web")
+            .SelectMany(static file => Regex.Matches(file.Text, @"Refusal \w+ =\s*new\(\s*""([^""]+)"))
+            .Select(static match => match.Groups[1].Value);
+        Assert.Contains(DuesRefusals.Channel, Rulebook.All);
+        Assert.Equal(declared.Order(StringComparer.Ordinal), Rulebook.All.Select(static refusal => refusal.Rule));
+    }
+
 }
