@@ -20,9 +20,9 @@ newer() {
 parts() {
   case $1 in
     Grains.Tests) echo Grains Storage Testing Grains.Tests ;;
-    Web.Tests) echo Grains Storage Web Silo Testing Bench Web.Tests ;;
-    Bench) echo Grains Storage Web Silo Testing Bench ;;
-    *) echo Grains Storage Web "$1" ;;
+    Web.Tests) echo Grains Storage Web Demo Silo Testing Bench Web.Tests ;;
+    Bench) echo Grains Storage Web Demo Silo Testing Bench ;;
+    *) echo Grains Storage Web Demo "$1" ;;
   esac
 }
 

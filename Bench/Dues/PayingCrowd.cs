@@ -3,7 +3,7 @@ using System.Text.Json;
 using Grains.Core;
 using Grains.Dues;
 using Microsoft.AspNetCore.Builder;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 using Web.Core;
 

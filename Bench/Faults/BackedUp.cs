@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;

@@ -1,6 +1,6 @@
 using Bench.Dues;
 using Grains.Dues;
-using Silo.Simulate;
+using Demo.Simulate;
 
 namespace Bench.Faults;
 

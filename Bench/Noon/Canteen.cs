@@ -1,4 +1,4 @@
-using Silo.Demo;
+using Demo.Seed;
 using Storage;
 
 namespace Bench.Noon;

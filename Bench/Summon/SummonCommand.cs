@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using Bench.Fanout;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 
 namespace Bench.Summon;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Silo.Simulate;
+using Demo.Simulate;
 
 namespace Silo.Commands;
 

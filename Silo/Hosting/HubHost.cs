@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Security;
 using System.Net.Sockets;
+using Demo.Seed;
+using Demo.Simulate;
 using Grains.Core;
 using Grains.Organisation;
 using Microsoft.AspNetCore.Connections;
@@ -12,7 +14,6 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 using Silo.Commands;
-using Silo.Demo;
 using Silo.Settings;
 using Storage;
 using Web.Live;
@@ -51,7 +52,7 @@ internal static class HubHost
         await Composition.AddAsync(builder, settings, database, cancellation);
         settings.Adjust?.Invoke(builder.Services);
         await using var app = builder.Build();
-        phones?.Services.GetRequiredService<Simulate.Simulator>().Payments.ServeCashierAt(app);
+        phones?.Services.GetRequiredService<Simulator>().Payments.ServeCashierAt(app);
         Composition.Map(app, settings);
         try
         {

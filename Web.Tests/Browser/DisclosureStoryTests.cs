@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Playwright;
-using Silo.Demo;
+using Demo.Seed;
 using static Microsoft.Playwright.Assertions;
 
 namespace Web.Tests.Browser;
@@ -33,7 +33,7 @@ public sealed class DisclosureStoryTests(DemoHub hub)
         await visitor.At("unit-option").First.ClickAsync();
         await visitor.At("box-name").FillAsync("贾正经");
         await visitor.At("box-text").FillAsync("加班费被扣下，说是支部活动经费。");
-        await visitor.At("box-pictures").SetInputFilesAsync(Path.Combine(Repository.Root(), "Silo", "Demo", "Study", "probation.jpg"));
+        await visitor.At("box-pictures").SetInputFilesAsync(Path.Combine(Repository.Root(), "Demo", "Seed", "Study", "probation.jpg"));
         await Look.LookAsync(visitor, "box", Labels);
         Assert.Empty(await Look.EverywhereAsync(visitor, "box", again: true));
         await visitor.At("box-next").ClickAsync();

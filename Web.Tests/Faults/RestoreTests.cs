@@ -10,7 +10,7 @@ using Grains.Study;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Silo.Commands;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 using Storage.Audit;
 using Storage.Backups;

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 using Silo.Check;
 using Silo.Commands;
 using Silo.Hosting;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 using Web.Tests.Support;
 

@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 using Grains.Core;
 using Grains.Gatherings;
 using Grains.Organisation;
-using Silo.Demo;
+using Demo.Seed;
 using Storage;
 using Web.Tests.Support;
 

@@ -46,7 +46,7 @@ public sealed partial class SqlTextTests
             typeof(global::Storage.Sql), method.GetParameters().First(static p => p.ParameterType != typeof(DbTransaction)).ParameterType));
     }
 
-    private static readonly string[] Projects = ["Grains", "Storage", "Web", "Silo", "Bench"];
+    private static readonly string[] Projects = ["Grains", "Storage", "Web", "Demo", "Silo", "Bench"];
 
     // Interpolated text, or text with something added that begins in lower case: a constant begins in upper case.
     [GeneratedRegex("(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"\"\".*?\"\"\"|(?<!\\b(?:(?:Must|May|Execute|(?:Query|First|Stream)<[^;\n>]+>)\\(|Sql \\w+ =>?|Sql \\w+\\([^()]*\\) =>)\\s*)(?<!\\$)\\$+@?\"(?!\"\").*?\"|\"[^\"\n]*\"\\s*\\+\\s*[a-z_]\\w*", RegexOptions.Singleline)]

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Dues;
 using Web.Tests.Matrix;
 using Web.Tests.Support;

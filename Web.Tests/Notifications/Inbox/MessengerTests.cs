@@ -3,7 +3,7 @@ using Grains.Notifications;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 
 namespace Web.Tests.Notifications;
 

@@ -3,9 +3,9 @@ using Grains.Admin;
 using Grains.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
-using Employee = Silo.Simulate.Employee;
+using Employee = Demo.Simulate.Employee;
 
 namespace Web.Tests.Notifications;
 

@@ -4,7 +4,7 @@ using Grains.Gatherings;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -5,7 +5,7 @@ using Grains.Core;
 using Grains.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

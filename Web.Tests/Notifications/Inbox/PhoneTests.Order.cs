@@ -3,7 +3,7 @@ using Grains.Notifications;
 using Grains.Organisation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Grains.Gatherings;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Notifications;

@@ -32,7 +32,7 @@ public sealed partial class PhoneTests
         (await member.PostAsync(Route)).Expect(HttpStatusCode.NoContent);
         Assert.Empty(await AfterAsync(24 * 60));
 
-        async Task<IReadOnlyList<Silo.Simulate.Rung>> AfterAsync(int minutes)
+        async Task<IReadOnlyList<Demo.Simulate.Rung>> AfterAsync(int minutes)
         {
             hub.Clock.Advance(TimeSpan.FromMinutes(minutes));
             await hub.Services.GetRequiredService<ReadingReminders>().Wake(hub.GrainFactory, hub.Clock.GetUtcNow(), default);

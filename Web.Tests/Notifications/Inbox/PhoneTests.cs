@@ -8,7 +8,7 @@ using Grains.Organisation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Storage;
 using Web.Tests.Support;
 

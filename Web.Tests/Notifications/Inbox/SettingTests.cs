@@ -2,7 +2,7 @@ using Grains;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 
 namespace Web.Tests.Notifications;
 

@@ -3,7 +3,7 @@ using Grains.Study;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Silo.Simulate;
+using Demo.Simulate;
 using Web.Tests.Support;
 
 namespace Web.Tests.Study;

@@ -1,0 +1,178 @@
+using Grains.Core;
+using Grains.Gatherings;
+using Grains.Organisation;
+using Microsoft.Extensions.Logging.Abstractions;
+using Storage;
+using Storage.Journal;
+
+namespace Demo.Seed;
+
+/// <summary>
+/// The life of one branch of the demo, that of the registered member who can sign in: a 党课 and yesterday's meeting with signed
+/// minutes, a gathering that is going on, and one that is planned. Whoever can sign in, but for its secretary, finds the own
+/// seat empty.
+/// </summary>
+internal sealed class DemoMeetings(HubDatabase database, IReadOnlyList<DemoSignIn> signIns)
+{
+    /// <summary>Their devices and, as no web node has this name, the node that these are connected to.</summary>
+    private const string Device = "demo";
+    private const string Liked = "👍";
+    private static readonly TimeSpan Length = TimeSpan.FromMinutes(60);
+    private static readonly TimeSpan Arriving = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Talking = TimeSpan.FromMinutes(14);
+    /// <summary>How long the gathering has gone on when the hub starts.</summary>
+    private static readonly TimeSpan Underway = TimeSpan.FromMinutes(18);
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(25);
+    /// <summary>Of so many who are called one is missing, and one has asked to be excused.</summary>
+    private const int OneOf = 9;
+    private const int Hands = 2;
+
+    private readonly GatheringStore _store = new(database);
+    private readonly OrganisationStore _organisation = new(database, TimeProvider.System);
+    private Actor _secretary = null!;
+    private DemoPlans? _plans;
+
+    /// <summary>Answers the gathering that is going on, begun by this call unless one is.</summary>
+    public async Task<string> EnsureAsync(DateTimeOffset now)
+    {
+        var number = signIns.First(static signIn => signIn.Role == DemoTenant.BranchSecretary).Number;
+        var secretary = _secretary = (await _organisation.Actor((await database.First<string>($"select id from member where number = {number}"))!, default))!;
+        if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Open' and closes_at > {now}") is { } running)
+        {
+            return running;
+        }
+
+        await using var journal = new JournalWriter(database, NullLogger<JournalWriter>.Instance);
+        var node = (await _organisation.Node(secretary.Node, default))!;
+        var calendar = new HubCalendar();
+        var noon = new DateTimeOffset(calendar.DateOf(now).ToDateTime(new TimeOnly(12, 10)), calendar.Offset).ToUniversalTime();
+        if (await database.First<string>($"select id from gathering where node = {secretary.Node} and state = 'Planned'") is null)
+        {
+            await FinishAsync(GatheringType.Lesson, DemoTalk.Lesson, noon.AddDays(-8), Length - Pause);
+            await FinishAsync(GatheringType.BranchMeeting, DemoTalk.Yesterday, noon.AddDays(-1), Length / 2);
+            await PlanAsync(GatheringType.ThemeDay, DemoTalk.Planned, noon.AddDays(1));
+        }
+
+        if (new DemoPlans(database, secretary, node.Name, now) is var plans && !await plans.IsRecordedAsync())
+        {
+            await (_plans = plans).RecordAsync(journal);
+        }
+
+        var today = await PlanAsync(GatheringType.Flash, DemoTalk.Today.Topic, now - Underway);
+        await HoldAsync(today.Gathering, now - Underway, DemoTalk.Today);
+        return today.Id;
+
+        async Task<(string Id, ToldGathering Gathering)> PlanAsync(GatheringType type, string topic, DateTimeOffset opens)
+        {
+            var id = "g-" + Convert.ToHexStringLower(Guid.NewGuid().ToByteArray())[..22];
+            return (id, await ToldGathering.PlanAsync(
+                _store, journal,
+                new GatheringCharter(id, node.Id, node.Path, node.Name, Subtree: false, type, topic, Activists: false, secretary.Member, secretary.Name, opens, opens < now ? opens : now)
+                {
+                    Place = "三楼会议室", Guests = true,
+                }.ByKind(),
+                Length,
+                opens > now ? Proceedings.None with { Agenda = type.OfferedAgenda() } : null));
+        }
+
+        async Task FinishAsync(GatheringType type, DemoTalk talk, DateTimeOffset opened, TimeSpan lasted)
+        {
+            var (_, gathering) = await PlanAsync(type, talk.Topic, opened);
+            await HoldAsync(gathering, opened, talk);
+            await gathering.TellAsync(opened + lasted, new Close(secretary));
+            await gathering.SignAsync(opened + lasted + Underway, secretary);
+        }
+
+        async Task HoldAsync(ToldGathering gathering, DateTimeOffset opened, DemoTalk talk)
+        {
+            var called = await ComersAsync([.. (await gathering.OpenAsync(_store)).Select(static line => line.Member)]);
+            foreach (var (nth, some) in called.Chunk(OneOf).Index())
+            {
+                await gathering.TellAsync(
+                    opened + (Arriving * nth * OneOf / called.Count),
+                    [new ExcuseMember(some[0], some[0].Member, DemoTalk.Away), .. some.Skip(1).Select(static who => new Enter(who, Device))]);
+            }
+
+            await gathering.TellAsync(opened + Arriving, new Enter(secretary, Device));
+            Actor[] people = [secretary, .. called.Where(static (_, nth) => nth % OneOf != 0)];
+            await gathering.TellAsync(opened + Arriving, Proceed(talk, secretary, recorder: people[1]));
+            (RoomCommand Command, int Likes)[] said =
+            [
+                .. talk.Lines.Select((line, nth) => (new Post(people[line.Who], $"said-{nth}", line.Text, null, null), line.Likes)),
+                .. talk.Questions.Select((line, nth) => (new AskQuestion(people[line.Who], $"asked-{nth}", line.Text), line.Likes)),
+                .. talk.Decisions.Select((text, nth) => (new Decide(secretary, $"decided-{nth}", text), 0)),
+            ];
+            foreach (var (nth, (command, likes)) in said.Index())
+            {
+                var at = opened + Arriving + (Talking * nth / said.Length);
+                var seq = await gathering.TellAsync(at, command);
+                await gathering.TellAsync(at.AddSeconds(20), people.Except([command.By]).Take(likes).Select(who => new React(who, seq, Liked, On: true)));
+            }
+
+            if (talk.Poll is { } poll)
+            {
+                await PollAsync(gathering, opened + Arriving + Talking, poll.Title, poll.Options, people);
+            }
+        }
+    }
+
+    /// <summary>Those who are there come back after the hub's start, ask what they have to ask, and go on talking for a while.</summary>
+    public async Task GoOnAsync(string id, IServiceProvider services, CancellationToken stopping)
+    {
+        var room = services.GetRequiredService<IGrainFactory>().GetGrain<IGatheringGrain>(id);
+        var there = (await room.Roster(0, RoomLimits.RosterPage, Presence.Present)).Lines.Select(static line => line.Line.Member);
+        Actor[] people = [_secretary, .. (await _organisation.Actors([.. there.Except([_secretary.Member])], stopping)).Values];
+        await room.Submit(Device, [.. people.Select(static who => new Enter(who, Device))]);
+        await room.Submit(Device, [.. people.Skip(Hands).Take(Hands).Select(static who => new RaiseHand(who, Order: false))]);
+        await (_plans?.PrepareAsync(services, people[1..]) ?? Task.CompletedTask);
+        await DemoMatters.AskAsync(services, [.. people.Where(static who => who.Offices.Length == 0)]);
+        await new DemoCases(services).FileAsync(_secretary, [.. people.Where(static who => who.Offices.Length == 0)]);
+        await new DemoRequests(services).FileAsync([.. people.Where(static who => who.Offices.Length == 0)]);
+        await DemoRecords.AskAsync(services, _secretary, people.Last(static who => who.Offices.Length == 0));
+        var assessed = Task.Run(() => DemoAssessments.ConfirmAsync(services, _secretary.Node), stopping);
+        foreach (var (nth, line) in DemoTalk.Later.Index())
+        {
+            await Task.Delay(Pause, stopping);
+            await room.Submit(Device, [new Post(people[line.Who], $"later-{nth}", line.Text, null, null)]);
+        }
+
+        await assessed;
+    }
+
+    private static IEnumerable<RoomCommand> Proceed(DemoTalk talk, Actor chair, Actor recorder) =>
+    [
+        new SetAgenda(chair, [.. talk.Agenda.Select(static item => new AgendaItem(item.Title))]),
+        new NameRecorder(chair, NamedPerson.Of(recorder)),
+        .. talk.Agenda.TakeWhile(static item => item.Gist.Length > 0)
+            .SelectMany((item, nth) => new RoomCommand[] { new GoToItem(chair, nth + 1), new WriteGist(recorder, nth + 1, item.Gist) }),
+    ];
+
+    private static async Task PollAsync(ToldGathering gathering, DateTimeOffset at, string title, (string Option, int Share)[] options, Actor[] people)
+    {
+        const string Id = "demo-poll";
+        await gathering.TellAsync(at, new PreparePoll(people[0], new PollForm(Id, title, [.. options.Select(static o => o.Option)], 1, Anonymous: false, Electorate.Everyone)));
+        await gathering.TellAsync(at, new OpenPoll(people[0], Id));
+        var voters = people.Take(people.Length * 4 / 5).ToList();
+        await gathering.TellAsync(at, voters.Select((who, nth) => new Vote(who, Id, $"vote-{nth}", [Choice(100 * nth / voters.Count)])));
+
+        int Choice(int share)
+        {
+            var choice = 0;
+            while (share >= options[choice].Share)
+            {
+                share -= options[choice++].Share;
+            }
+
+            return choice;
+        }
+    }
+
+    /// <summary>Who is called but for those who can sign in, and but for one in so many, in an order that is no roster's.</summary>
+    private async Task<List<Actor>> ComersAsync(string[] called)
+    {
+        var numbers = signIns.Select(static signIn => signIn.Number);
+        var own = await database.Query<string>($"select id from member where number in {numbers}");
+        var actors = await _organisation.Actors([.. called.Except(own)], default);
+        return [.. actors.Values.OrderBy(static who => who.Member, StringComparer.Ordinal).Where(static (_, nth) => nth % OneOf != OneOf - 1)];
+    }
+}

@@ -1,0 +1,81 @@
+using System.Buffers;
+using System.Net;
+using System.Net.Sockets;
+using Grains.Core;
+using MimeKit;
+using SmtpServer;
+using SmtpServer.Mail;
+using SmtpServer.Protocol;
+using SmtpServer.Storage;
+
+namespace Demo.Simulate;
+
+/// <summary>A mail server without TLS that knows everybody but those who left. A mailbox is a phone like others.</summary>
+internal sealed class MailPlayed(Simulator phones) : MessageStore, IMailboxFilter, IMailboxFilterFactory
+{
+    private readonly HashSet<string> _ids = [];
+
+    public int Port { get; private set; }
+
+    /// <summary>The headers of what came last.</summary>
+    public HeaderList? Last { get; private set; }
+
+    /// <summary>Listens on a free port until it is cancelled.</summary>
+    public static MailPlayed Start(Simulator phones, CancellationToken cancellation)
+    {
+        using (var free = new TcpListener(IPAddress.Loopback, 0))
+        {
+            free.Start();
+            var played = new MailPlayed(phones) { Port = ((IPEndPoint)free.LocalEndpoint).Port };
+            free.Stop();
+            var services = new SmtpServer.ComponentModel.ServiceProvider();
+            services.Add((IMessageStore)played);
+            services.Add((IMailboxFilterFactory)played);
+            var options = new SmtpServerOptionsBuilder().ServerName("localhost")
+                .Endpoint(new EndpointDefinitionBuilder().Endpoint(new IPEndPoint(IPAddress.Loopback, played.Port)).Build()).Build();
+            _ = new SmtpServer.SmtpServer(options, services).StartAsync(cancellation);
+            return played;
+        }
+    }
+
+    public IMailboxFilter CreateInstance(ISessionContext context) => this;
+
+    public Task<bool> CanAcceptFromAsync(ISessionContext context, IMailbox from, int size, CancellationToken cancellationToken) => Task.FromResult(true);
+
+    public Task<bool> CanDeliverToAsync(ISessionContext context, IMailbox to, IMailbox from, CancellationToken cancellationToken) => phones.IsGone(Way.Mail, to.AsAddress())
+        ? throw new SmtpResponseException(SmtpResponse.MailboxUnavailable) : Task.FromResult(true);
+
+    public override async Task<SmtpResponse> SaveAsync(ISessionContext context, IMessageTransaction transaction, ReadOnlySequence<byte> buffer, CancellationToken cancellationToken)
+    {
+        using var content = new MemoryStream(buffer.ToArray());
+        var message = MimeMessage.Load(content, cancellationToken);
+        var faults = phones.Of(Way.Mail);
+        if (faults.Hangs)
+        {
+            await phones.Hang();
+        }
+
+        if (faults.Busy || faults.Hangs)
+        {
+            return new SmtpResponse(SmtpReplyCode.ServiceUnavailable, "later");
+        }
+
+        Last = message.Headers;
+        phones.Take(() =>
+        {
+            // Programs that read mail show one of two with the same id.
+            foreach (var to in transaction.To.Where(_ => _ids.Add($"{message.MessageId}")))
+            {
+                phones.Ring(Way.Mail, to.AsAddress(), message.Subject ?? "", message.TextBody?.Trim() ?? "");
+            }
+
+            return Microsoft.AspNetCore.Http.Results.Ok();
+        });
+        if (faults.Loses)
+        {
+            await context.Pipe.Output.CompleteAsync();
+        }
+
+        return SmtpResponse.Ok;
+    }
+}
