@@ -43,7 +43,7 @@ internal static class HubHost
         {
             throw new CommandException(ExitCode.DatabaseAway, "the database can be read but not written");
         }
-        var signIns = settings.Demo ? await DemoTenant.EnsureAsync(database, folder, cancellation) : [];
+        var signIns = settings.Demo ? await EnsureDemoAsync(database, folder, cancellation) : [];
         var meetings = !settings.Quiet && signIns.Any(static signIn => signIn.Role == DemoTenant.BranchSecretary) ? new DemoMeetings(database, signIns) : null;
         var meeting = meetings is null ? null : await meetings.EnsureAsync(TimeProvider.System.Now());
         var started = false;
@@ -90,6 +90,19 @@ internal static class HubHost
         services.GetServices<IHostedService>().OfType<BackgroundService>().Any(static service => service.ExecuteTask is { IsFaulted: true })
             ? ExitCode.Fault
             : ExitCode.Done;
+
+
+    private static async Task<IReadOnlyList<DemoSignIn>> EnsureDemoAsync(HubDatabase database, string folder, CancellationToken cancellation)
+    {
+        try
+        {
+            return await DemoTenant.EnsureAsync(database, folder, cancellation);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException(ExitCode.FileFault, $"the demo's files in {folder} cannot be written", fault);
+        }
+    }
 
     private static WebApplicationBuilder Builder(RunSettings settings, ServerCertificate? certificate, Func<bool> started)
     {

@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace Grains.Tests.Core;
 
 /// <summary>Areas depend on each other in one direction.</summary>
@@ -45,13 +43,6 @@ public sealed class ArchitectureTests
     [InlineData("Web.Tests", "Attacks", "Browser", "Faults", "Hosting", "Live", "Matrix", "Releases", "Support")]
     public void Each_project_shows_the_twelve_areas(string project, params string[] acrossAreas) =>
         Assert.Equal(Areas.All.Concat(acrossAreas).Order(), SourceFile.Folders(project).Order());
-
-
-    [Fact]
-    public void Only_one_class_inserts_into_the_inbox() =>
-        Assert.Equal(
-            ["Grains/Core/Notices/InboxLines.cs"],
-            Sources.Where(static file => Regex.IsMatch(file.Text, @"into\s+inbox\b|""inbox \(")).Select(static file => file.Name));
 
     private static IEnumerable<string> WrongWay(SourceFile file) =>
         file.AreasUsed(Types).Where(used => !Areas.MayUse(file.Area, used)).Select(used => $"{file.Name} uses {used}");

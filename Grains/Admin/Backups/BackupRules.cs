@@ -1,4 +1,7 @@
 using System.Security.Cryptography;
+using Grains.Gatherings;
+using Grains.Notifications;
+using Grains.Registry;
 using Storage;
 using Storage.Backups;
 
@@ -42,22 +45,13 @@ internal static class BackupRules
 
     /// <summary>What else has to change when a column's secrets are lost.</summary>
     public static IEnumerable<Sql> AfterLosing(string column, DateTimeOffset now)
-    {
-        Sql pause = $"update webhook set paused_at = {now} where paused_at is null";
-        Sql nowhere = $"update webhook set url = 'https://lost.invalid/'";
-        Sql key = $"delete from push_key";
-        Sql browsers = $"delete from push_browser";
-        Sql contacts = $"delete from contact where channel = {Way.WebPush}";
-        Sql links = $"delete from guest_link";
-        Sql signer = $"delete from letter_key";
-        return column switch
+    => column switch
         {
-            "webhook.secret" => [pause],
-            "webhook.url" => [nowhere],
-            "push_key.private_key" or "push_browser.auth" => [key, browsers, contacts],
-            "guest_link.code" => [links],
-            "letter_key.secret" => [signer],
+            "webhook.secret" => [Webhooks.PauseAll(now)],
+            "webhook.url" => [Webhooks.ForgetAddresses],
+            "push_key.private_key" or "push_browser.auth" => WebPush.ForgetAll(),
+            "guest_link.code" => [Guests.ForgetLinks],
+            "letter_key.secret" => [Partners.ForgetKey],
             _ => [],
-        };
-    }
+    };
 }

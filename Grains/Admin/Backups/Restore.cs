@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Security.Cryptography;
-using System.Text.Json;
 using Dapper;
 using Storage;
 using Storage.Audit;
@@ -130,8 +129,8 @@ public sealed class Restore
             yield return renew;
         }
 
-        Sql unsent = $"update inbox set next_at = null, turn_at = null where next_at is not null or turn_at is not null";
-        Sql hold = $"insert into restored (at, backup_at, lost) values ({now}, {_manifest.At}, {JsonSerializer.Serialize(lost)})";
+        Sql unsent = InboxLines.SilenceAll;
+        Sql hold = RestoreHold.Begin(now, _manifest.At, lost);
         foreach (var statement in lost.SelectMany(it => BackupRules.AfterLosing(it.Column, now)).Concat([unsent, hold]))
         {
             yield return statement;

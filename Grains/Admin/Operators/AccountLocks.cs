@@ -1,4 +1,5 @@
 using Dapper;
+using Grains.Organisation;
 using Storage;
 using Storage.Audit;
 using Storage.Journal;
@@ -30,13 +31,10 @@ public sealed class AccountLocks(HubDatabase database, TimeProvider clock) : IFe
             if (step is AccountStep.Lock or AccountStep.Unlock)
             {
                 // Holds the row that a sign-in also writes: one at the same moment is ended below, or finds the lock.
-                await transaction.Execute($"""
-                    insert into credential (member, hash, must_change, failures, locked_at) values ({member}, '', 0, 0, {(step == AccountStep.Lock ? now : null as DateTimeOffset?)})
-                    on conflict (member) do update set locked_at = excluded.locked_at
-                    """);
+                await transaction.Execute(AccountRows.Lock(member, step == AccountStep.Lock ? now : null));
             }
 
-            var ended = step is AccountStep.Lock or AccountStep.EndSessions ? await transaction.Query<string>($"delete from session where member = {member} returning id") : [];
+            var ended = step is AccountStep.Lock or AccountStep.EndSessions ? await transaction.Query<string>(AccountRows.EndSessions(member)) : [];
             var state = await transaction.Query<AccountState>($"""
                 select (select count(*) from session where member = {member} and expires_at > {now}) as sessions,
                     (select locked_at from credential where member = {member}) as locked_at

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
 using Grains.Notifications;
+using Grains.Organisation;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Storage;
@@ -182,8 +183,8 @@ public sealed partial class DirectoryRuns(
         var (now, links) = (clock.Now(), tally.Links());
         var held = (await database.Query<(string Member, string Channel)>(
             $"select member, channel from contact where channel in {Ways.Employers} union all select member, provider from unlinked")).ToHashSet();
-        var statements = links.Select(it => Number(it.Member, it.StaffNumber, now)).Concat(
-            tally.Accounts().Where(it => !held.Contains((it.Member, it.Channel.ToString()))).Select(static it => Account(it.Member, it.Channel, it.Address)));
+        var statements = links.Select(it => MemberRows.FillStaffNumber(it.Member, it.StaffNumber, now)).Concat(
+            tally.Accounts().Where(it => !held.Contains((it.Member, it.Channel.ToString()))).Select(static it => AccountRows.LinkListed(it.Member, it.Channel, it.Address)));
         foreach (var some in statements.Chunk(Chunk))
         {
             await database.WriteAsync(
@@ -215,10 +216,10 @@ public sealed partial class DirectoryRuns(
         Sql back = $"delete from leaver where member in {tally.Back()}";
         Sql once = $"insert into leaver (member, accepted) select id, {isAccepted} from member where id in {missed}";
         Sql twice = $"update leaver set left_at = {now}, node = (select node from member where id = leaver.member) where member in {left}";
-        Sql identities = $"delete from oidc_identity where member in {left}";
-        Sql accounts = $"delete from contact where member in {left} and channel in {messengers}";
+        Sql identities = AccountRows.UnlinkOidc(left);
+        Sql accounts = AccountRows.Unlink(left, messengers);
         // Running hubs close the connections of sessions that are gone within seconds.
-        Sql sessions = $"delete from session where member in {left} and provider is not null";
+        Sql sessions = AccountRows.EndCompanySessions(left);
         Sql mails = $"select member, address from contact where member in {left} and channel = {Way.Mail}";
         // A private address stays. Where the directory has no addresses, the hub cannot tell which is private.
         string[] atWork =
@@ -226,7 +227,7 @@ public sealed partial class DirectoryRuns(
             .. (await connection.QueryAsync<(string Member, string Address)>(Command(mails)))
                 .Where(it => tally.Domains.Count == 0 || tally.Domains.Contains(it.Address.Split('@')[^1])).Select(static it => it.Member),
         ];
-        Sql workMails = $"delete from contact where member in {atWork} and channel = {Way.Mail}";
+        Sql workMails = AccountRows.Unlink(atWork, [nameof(Way.Mail)]);
         foreach (var statement in new[] { back, once, twice, identities, accounts, sessions, workMails })
         {
             await connection.ExecuteAsync(Command(statement));
@@ -251,12 +252,6 @@ public sealed partial class DirectoryRuns(
 
     private Sql Waiting(int allowed) =>
         $"insert into directory_run (id, at, state, busy, allowed) values ({Ids.New("dr-")}, {clock.Now()}, {RunState.Waiting}, 1, {allowed}) on conflict do nothing";
-
-    private static Sql Number(string member, string staffNumber, DateTimeOffset now) =>
-        $"update member set staff_number = {staffNumber}, staff_by = null, staff_at = {now} where id = {member} and staff_number is null";
-
-    private static Sql Account(string member, Way channel, string address) =>
-        $"insert into contact (channel, address, member, vouches, listed) values ({channel}, {address}, {member}, 0, 1) on conflict do nothing";
 
     private static Sql End(DirectoryRun run) => $"""
         update directory_run set state = {run.State}, busy = null, entries = {run.Entries}, people = {run.People}, gone = {run.Gone}, leavers = {run.Leavers},

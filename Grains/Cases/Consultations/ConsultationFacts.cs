@@ -55,7 +55,7 @@ public sealed record ConsultationFacts(Consultation Row, long Head) : FactBatch
         if (Entries.Count > 0 && Row.WaitingSince is null)
         {
             // No officer's phone rings any more for what has been answered or closed.
-            writer.Write(Sql.May($"update inbox set next_at = null where place = {Row.Id} and member <> {Row.Member} and next_at is not null"));
+            writer.Write(Sql.May(InboxLines.Silence($"place = {Row.Id} and member <> {Row.Member}")));
         }
 
         foreach (var mark in Marks)

@@ -59,4 +59,8 @@ public sealed class SecretBoxes(CommandRunner commands, HubDatabase database, IG
 
     internal async Task<bool> Lists(string id, string voter) =>
         await database.First<long>($"select count(*) from secret_box_voter where box = {id} and member = {voter}") > 0;
+
+    /// <summary>Closes a box with the result of a count on paper.</summary>
+    public static Sql CountedOnPaper(string id, int? ballots, string? result, DateTimeOffset now) => $"update secret_box set ballots = {ballots}, result = {result}, closed_at = {now} where id = {id}";
+
 }

@@ -22,4 +22,8 @@ public static class DutyTouch
         $"duty_touch (id, subject, year, turn)", nodes, it => $"{Ids.New("")}, {it.Node}, {(long?)it.Year}, {(awaited || nodes.Count <= Few ? NodeTurn : CrowdTurn)}");
 
     internal static Sql Row(string subject, long? year, int turn) => $"insert into duty_touch (id, subject, year, turn) values ({Ids.New("")}, {subject}, {year}, {turn})";
+
+    /// <summary>These have been worked out.</summary>
+    internal static Sql Remove(Sql which) => $"delete from duty_touch where {which}";
+
 }

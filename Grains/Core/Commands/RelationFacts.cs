@@ -21,7 +21,7 @@ public sealed record RelationFacts : FactBatch
         writer.Order();
         if (Command is not null)
         {
-            writer.Write(Sql.Must($"insert into command (actor, id, at, subject, result) values ({Command.Actor}, {Command.Id}, {Command.At}, {Command.Subject}, {Command.Result})"));
+            writer.Write(Sql.Must(Command.Insert));
         }
 
         foreach (var write in Writes)
@@ -63,7 +63,12 @@ public abstract record RelationWrite
 /// <param name="Subject">What it was about: a retry with another subject is another command under a used id.</param>
 /// <param name="Result">What a retry is answered with, such as the id of what was made.</param>
 [method: ExplicitConstructor]
-public sealed record CommandFact(string Actor, string Id, DateTimeOffset At, string Subject, string Result);
+public sealed record CommandFact(string Actor, string Id, DateTimeOffset At, string Subject, string Result)
+{
+
+    internal Sql Insert => $"insert into command (actor, id, at, subject, result) values ({Actor}, {Id}, {At}, {Subject}, {Result})";
+
+}
 
 /// <summary>Reads commands that were done. Throws <see cref="System.Data.Common.DbException"/> while the database is away.</summary>
 public sealed class CommandStore(HubDatabase database) : IFeature

@@ -194,4 +194,8 @@ public sealed class MediaStore(HubDatabase database, TimeProvider time) : IFeatu
 
     /// <summary>Takes away the bytes that were last saved before then and that no picture names; answers how many pictures' worth.</summary>
     public Task<int> SweepAsync(DateTimeOffset before, CancellationToken cancellation = default) => _blobs.SweepAsync(before, cancellation);
+
+    /// <summary>The files go with the next clean-up.</summary>
+    public static Sql Remove(Sql which) => $"delete from media where {which}";
+
 }

@@ -22,4 +22,14 @@ internal static class InboxLines
 
     public static Changes AddForEach(IEnumerable<string> members, string line, Urgency urgency, string place, DateTimeOffset at) =>
         new Changes().Insert(Table, members, member => $"{member}, {line}, {urgency}, {place}, {at}, {at}", $"on conflict do nothing");
+
+    /// <summary>These lines stay in the inbox, but ring no phone.</summary>
+    public static Sql Silence(Sql which) => $"update inbox set next_at = null where ({which}) and next_at is not null";
+
+
+    public static Sql SilenceAll => $"update inbox set next_at = null, turn_at = null where next_at is not null or turn_at is not null";
+
+
+    public static Sql Remove(Sql which) => $"delete from inbox where {which}";
+
 }

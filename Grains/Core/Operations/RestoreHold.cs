@@ -43,6 +43,9 @@ public sealed class RestoreHold(HubDatabase database) : IFeature
             return true;
         },
         cancellation);
+
+    public static Sql Begin(DateTimeOffset now, DateTimeOffset backupAt, IEnumerable<LostSecrets> lost) => $"insert into restored (at, backup_at, lost) values ({now}, {backupAt}, {JsonSerializer.Serialize(lost)})";
+
 }
 
 /// <summary>Secrets of one column that a restore could not open.</summary>

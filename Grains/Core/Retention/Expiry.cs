@@ -44,6 +44,14 @@ public sealed record Expiry(DataKind Kind, Kept Kept, Sql Oldest, Sql Due, Func<
         var found = isSqlite ? (Sql)$"rowid in {rows.Select(long.Parse).ToArray()}" : $"ctid = any(cast({rows.ToArray()} as tid[]))";
         return rows.Count == 0 ? 0 : await database.Execute($"delete from {Sql.Names(table)} where {found} and {expired}");
     }
+
+    /// <summary>Rows about what people were told. They all go after the same time, unless a condition is given.</summary>
+    internal static Expiry Notices(HubDatabase database, string table, DateTimeOffset now, Sql? expired = null)
+    {
+        var kept = new Kept(90, KeptUnit.Days);
+        return Rows(database, DataKind.Inbox, kept, table, "at", expired ?? (Sql)$"at < {kept.Before(now)}");
+    }
+
 }
 
 /// <summary>A feature with data that expires. The daily job finds it by this mark. Several parts may be of one kind.</summary>

@@ -74,7 +74,7 @@ public sealed class EvaluationService(
 
         var result = asked.Forms >= EvaluationRules.MinForms ? JsonSerializer.Serialize(asked.Counts) : null;
         return EvaluationRules.AskCount(asked, (await boxes.Find(id))!.Voters, file.Lines.Count)
-            ?? changes.Must($"update secret_box set ballots = {asked.Forms}, result = {result}, closed_at = {now} where id = {id}");
+            ?? changes.Must(SecretBoxes.CountedOnPaper(id, asked.Forms, result, now));
     });
 
     /// <summary>Possible only before any counts are known, so that two results can never be compared.</summary>

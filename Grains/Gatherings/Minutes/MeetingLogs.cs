@@ -92,7 +92,7 @@ public sealed class MeetingLogs(CommandRunner commands, HubDatabase database, Me
             .May($"delete from reaction where gathering = {id}")
             .May($"delete from flag where gathering = {id}")
             .May($"delete from appeal where gathering = {id}")
-            .May($"delete from media where gathering = {id}")
+            .May(MediaStore.Remove($"gathering = {id}"))
             .May($"delete from catch_up_opened where gathering = {id}");
 
         // The index holds pairs of characters, from which a text could be pieced together. Its ids begin with the time.

@@ -64,8 +64,11 @@ public sealed class MeetingPapers(CommandRunner commands, HubDatabase database, 
         var id = meeting.Charter.Id;
         Sql versions = $"from meeting_paper where gathering = {id} and paper = {paper}";
         return AskChange(meeting, by) ?? await commands.Run(
-            WhileUnsigned(id).May($"delete from media where id in (select media {versions})").May($"delete {versions}").Audit(PlanActions.RemovePaper, id), by.Member);
+            WhileUnsigned(id).May(MediaStore.Remove(Files(versions))).May($"delete {versions}").Audit(PlanActions.RemovePaper, id), by.Member);
     }
+
+
+    private static Sql Files(Sql versions) => $"id in (select media {versions})";
 
     private static Changes WhileUnsigned(string gathering) => new Changes().Must($"update gathering set revision = revision where id = {gathering} and state <> 'Signed'");
 }

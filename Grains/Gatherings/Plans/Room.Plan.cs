@@ -157,7 +157,7 @@ internal sealed partial class Room
     {
         draft.Add(PlanFact.May($"delete from meeting_reply where gathering = {Id}"));
         draft.Add(PlanFact.May($"delete from excuse where gathering = {Id}"));
-        draft.Add(PlanFact.May($"delete from inbox where place = {Id} and urgency = {Urgency.Meeting}"));
+        draft.Add(PlanFact.May(InboxLines.Remove($"place = {Id} and urgency = {Urgency.Meeting}")));
     }
 
     private void TellInvited(Draft draft, Urgency urgency, string place, Actor by)

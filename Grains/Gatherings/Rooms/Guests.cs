@@ -51,6 +51,9 @@ public sealed class Guests(HubDatabase database) : IFeature
     // Hashes are compared, so the time it takes says nothing about the code.
     public async Task<bool> IsLink(string gathering, string code) => await Code(gathering) is { } link && SessionToken.IdOf(link) == SessionToken.IdOf(code);
 
+
+    public static Sql ForgetLinks => $"delete from guest_link";
+
     private Task<string?> Code(string gathering) => database.First<string>($"select code from guest_link where gathering = {gathering}");
 
     private static string IdOf(string token) => Prefix + SessionToken.IdOf(token)[..32];

@@ -137,10 +137,7 @@ public sealed class Summoning(
         }
 
         return new Changes()
-            .Must($"""
-                update office as o set named_by = {(asked.Named ? by.Member : "")}
-                where o.node = {node} and o.member = {member} and o.ended_at is null and {Rosters.CommitteePost}
-                """)
+            .Must(OfficeService.NamedBy(asked.Named ? by.Member : "", $"o.node = {node} and o.member = {member} and {Rosters.CommitteePost}"))
             .Audit(RoomActions.StandIn, member, $"{node} {(asked.Named ? "named" : "withdrawn")}")
             .Tell(member, NoticeKinds.Me, member);
     });

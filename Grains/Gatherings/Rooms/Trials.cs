@@ -1,3 +1,6 @@
+using Grains.Notifications;
+using Storage;
+
 namespace Grains.Gatherings;
 
 /// <summary>试开: a real gathering that counts for nothing while it runs, and whose records go with its end.</summary>
@@ -22,7 +25,7 @@ public static class Trials
                 author = null, client_id = null, target = null, body = {MeetingLogs.Blank}
             where gathering = {id}
             """),
-        PlanFact.May($"delete from reach where place = {id} and member in (select member from roster_line where gathering = {id})"),
+        PlanFact.May(DueLines.Forget(id, Listed(id))),
         PlanFact.May($"delete from attendance_mark where gathering = {id}"),
         PlanFact.May($"delete from reaction where gathering = {id}"),
         PlanFact.May($"delete from ballot where gathering = {id}"),
@@ -33,11 +36,14 @@ public static class Trials
         PlanFact.May($"delete from agenda_gist where gathering = {id}"),
         PlanFact.May($"delete from agenda_proposal where gathering = {id}"),
         PlanFact.May($"delete from meeting_paper where gathering = {id}"),
-        PlanFact.May($"delete from media where gathering = {id}"),
+        PlanFact.May(MediaStore.Remove($"gathering = {id}")),
         PlanFact.May($"delete from guest_link where gathering = {id}"),
         PlanFact.May($"delete from hall where gathering = {id}"),
-        PlanFact.May($"delete from inbox where place = {id}"),
+        PlanFact.May(InboxLines.Remove($"place = {id}")),
     ];
+
+    private static Sql Listed(string id) => $"select member from roster_line where gathering = {id}";
+
 }
 
 /// <summary>Where a trial differs from any other room.</summary>
@@ -49,7 +55,7 @@ internal sealed partial class Room
     private void KeepFromWebhooks(Draft draft)
     {
         draft.Add(Terms);
-        draft.Add(PlanFact.May($"delete from webhook_call where subject = {Id}"));
+        draft.Add(PlanFact.May(Webhooks.Cancel(Id)));
     }
 
     // It ends as a meeting that was not held, in the one commit that takes its records away.

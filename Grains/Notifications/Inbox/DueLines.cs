@@ -111,6 +111,10 @@ public sealed class DueLines(HubDatabase database, HubCalendar calendar, IEnumer
         }
     }
 
+
+    /// <summary>Forgets the attempts to reach these members about a place.</summary>
+    public static Sql Forget(string place, Sql members) => $"delete from reach where place = {place} and member in ({members})";
+
     private static IEnumerable<(string Event, string[] Members)> ByEvent(IEnumerable<DueLine> lines) =>
         lines.GroupBy(static line => line.Event).Select(static line => (line.Key, line.Select(static it => it.Member).ToArray()));
 }

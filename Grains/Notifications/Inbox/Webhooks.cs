@@ -108,6 +108,15 @@ public sealed partial class Webhooks(HubDatabase database, CommandRunner command
         await Parallel.ForEachAsync(due, new ParallelOptions { MaxDegreeOfParallelism = Beside }, async (call, _) => await Make(call));
     }
 
+
+    public static Sql PauseAll(DateTimeOffset now) => $"update webhook set paused_at = {now} where paused_at is null";
+
+
+    public static Sql ForgetAddresses => $"update webhook set url = 'https://lost.invalid/'";
+
+
+    public static Sql Cancel(string subject) => $"delete from webhook_call where subject = {subject}";
+
     private async Task Make(Call call)
     {
         var (fault, gone) = await Post(call);

@@ -121,6 +121,16 @@ public sealed partial class WebPush(
 
     public void Dispose() => _hub?.Dispose();
 
+
+    /// <summary>Without its keys, the hub can reach none of the browsers.</summary>
+    public static Sql[] ForgetAll()
+    {
+        Sql key = $"delete from push_key";
+        Sql browsers = $"delete from push_browser";
+        Sql contacts = $"delete from contact where channel = {Way.WebPush}";
+        return [key, browsers, contacts];
+    }
+
     private async Task<Miss?> Show(Owned browser, MessageCard card, VapidAuthentication known)
     {
         var subscription = new PushSubscription { Endpoint = browser.Endpoint };

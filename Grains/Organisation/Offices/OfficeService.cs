@@ -211,6 +211,10 @@ public sealed class OfficeService(CommandRunner commands, HubDatabase database, 
         where node = {node} and role = {role} and ended_at is null and until is not null and until <= {now}
         """;
 
+
+    /// <summary>Notes who has named the holder of the posts <c>o</c> to call meetings; empty for nobody.</summary>
+    public static Sql NamedBy(string officer, Sql posts) => $"update office as o set named_by = {officer} where {posts} and o.ended_at is null";
+
     private Task<IReadOnlyList<OfficeLine>> Lines(Sql which, CancellationToken cancellation) => database.Query<OfficeLine>($"""
         select o.member, m.name, o.role, o.node, n.name as node_name, n.path, n.kind, o.since, o.until, o.reason,
             case when o.election is null then 0 else 1 end as elected,

@@ -178,9 +178,7 @@ public sealed class RosterWriter(HubDatabase database, TimeProvider time) : IFea
 
         if (act.Command is { } command)
         {
-            await transaction.Execute($"""
-                insert into command (actor, id, at, subject, result) values ({command.Actor}, {command.Id}, {command.At}, {command.Subject}, {command.Result})
-                """);
+            await transaction.Execute(command.Insert);
         }
 
         var now = time.GetUtcNow();

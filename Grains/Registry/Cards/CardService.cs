@@ -57,10 +57,7 @@ public sealed record CardsFollow(string Member, string Node, DateTimeOffset At) 
 {
     // Whoever leaves the organisation is a guest nowhere in it.
     internal override IEnumerable<RowWrite> Rows() => new Changes()
-        .May($"""
-            update membership set until = {At}
-            where member = {Member} and kind = 'Card' and until is null and (node = {Node} or {Node} = 'x-outside')
-            """)
+        .May(MemberRows.EndCard(Member, Node, At))
         .May($"""
             update card set state = 'Ended', ended_at = {At}, version = version + 1
             where member = {Member} and state in ('Requested', 'Running') and (host = {Node} or {Node} = 'x-outside')
@@ -232,11 +229,8 @@ public sealed class CardService(
             where id = {card.Id} and version = {card.Version}
             """);
         return card.State == CardState.Running
-            ? changes.May($"""
-                insert into membership (member, node, since, kind) select {card.Member}, {card.Host}, {card.Since}, 'Card'
-                where not exists (select 1 from membership where member = {card.Member} and node = {card.Host} and kind = 'Card' and until is null)
-                """)
-            : changes.May($"update membership set until = {card.EndedAt} where member = {card.Member} and node = {card.Host} and kind = 'Card' and until is null");
+            ? changes.May(MemberRows.BeginCard(card.Member, card.Host, card.Since))
+            : changes.May(MemberRows.EndCard(card.Member, card.Host, card.EndedAt));
     }
 
     internal async Task<Changes> Change(Card card, string action, DateTimeOffset now)

@@ -207,7 +207,7 @@ public sealed class CorrectionService(
             var column = Column(found.Field);
             return !asked.Apply ? changes
                 : !CorrectionValue.IsStanding(found.Field)
-                ? changes.Must($"update member set {column} = {found.Wanted}{EnteredBy(found.Field, by.Member, now)} where id = {found.MemberId} and coalesce({column}, '') = {found.Was}")
+                ? changes.Must(MemberRows.Correct(found.MemberId, column, found.Was, found.Wanted, EnteredBy(found.Field, by.Member, now)))
                 : await organisation.Standing(found.MemberId, default) is { } standing
                 ? changes.Write(new StandingChange(
                     standing.Member, standing.Version, standing.Node,

@@ -174,6 +174,9 @@ public sealed class DeclarationService(
     }
 
     // Joining a branch takes a desk as long as a step of a transfer.
+
+    private static Sql CodeOf(string declaration) => $"select credential as hash from declaration where id = {declaration} and credential is not null";
+
     private async Task<IReadOnlyList<DeclarationLine>> Waiting(Sql nodes, CancellationToken cancellation) =>
     [
         .. (await database.Query<DeclarationLine>($"""
@@ -244,22 +247,9 @@ public sealed class DeclarationService(
         // The same id however often it is tried: a second acceptance collides instead of making a second person.
         var member = "m-" + declaration.Id["d-".Length..];
         return Settle(by, declaration, DeclarationState.Accepted, "", now, member, branch.Id)
-            .Must($"""
-                insert into member (id, number, name, category, relation, phone, joined_on, node, created_at)
-                values ({member}, {number}, {declaration.Name}, {asked.Category}, {asked.Relation}, {phone}, {joined}, {branch.Id}, {now})
-                """)
-            .Must($"insert into membership (member, node, since, kind) values ({member}, {branch.Id}, {now}, 'Home')")
-            .Must($"""
-                insert into organisation_change (at, kind, subject, version, cause, source, actor,
-                    from_node, from_category, from_relation, to_node, to_category, to_relation)
-                values ({now}, 'Standing', {member}, 0, 'declared', {declaration.Id}, {by.Member},
-                    null, null, null, {branch.Id}, {asked.Category}, {asked.Relation})
-                """)
+            .Then(MemberRows.Add(new NewMember(member, number, declaration.Name, asked.Category, asked.Relation, phone, joined, branch.Id), "declared", declaration.Id, by.Member, now))
             // The code opens the account once; with the declaration it is of no more use.
-            .Must($"""
-                insert into credential (member, hash, must_change, failures)
-                select {member}, credential, 1, 0 from declaration where id = {declaration.Id} and credential is not null
-                """)
+            .Must(AccountRows.Open(member, CodeOf(declaration.Id)))
             .Must($"update declaration set credential = null where id = {declaration.Id}");
     }
 }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using Storage;
 
 namespace Grains.Registry;
 
@@ -34,6 +35,13 @@ public sealed partial class FilingPost(IFilingPort port, RestoreHold hold, IOpti
             where id = {filing.Id} and receipt is null
             """));
     }
+
+
+    /// <summary>Puts a filing into the queue, once.</summary>
+    public static Sql Queue(string id, string matter, FilingTo to, string addressee, string body, DateTimeOffset at) => $"""
+        insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
+        values ({id}, {matter}, {to}, {addressee}, {body}, {at}, {at}, 0) on conflict do nothing
+        """;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Filing {Id} was not delivered: {Fault}")]
     private partial void LogUndelivered(string id, string fault);

@@ -214,14 +214,6 @@ public sealed class Letters(
         return new Changes()
             .Write(new OutsideFounded(now, by.Member))
             .May(NumberMint.Used(number))
-            .Must($"""
-                insert into member (id, number, name, category, relation, joined_on, node, created_at)
-                values ({it.Member}, {number}, {it.MemberName}, {letter.Category}, {Relation.Unknown}, {letter.Joined}, {OutsideFounded.Node}, {now})
-                """)
-            .Must($"insert into membership (member, node, since, kind) values ({it.Member}, {OutsideFounded.Node}, {now}, 'Home')")
-            .Must($"""
-                insert into organisation_change (at, kind, subject, version, cause, source, actor, to_node, to_category, to_relation)
-                values ({now}, 'Standing', {it.Member}, 0, 'transfer', {it.Id}, {by.Member}, {OutsideFounded.Node}, {letter.Category}, {Relation.Unknown})
-                """);
+            .Then(MemberRows.Add(new NewMember(it.Member!, number, it.MemberName, letter.Category, Relation.Unknown, null, letter.Joined, OutsideFounded.Node), "transfer", it.Id, by.Member, now));
     }
 }

@@ -102,6 +102,9 @@ public sealed class Partners(HubDatabase database, CommandRunner commands, IOpti
         return (refusal, from, message);
     }
 
+
+    public static Sql ForgetKey => $"delete from letter_key";
+
     private async Task<byte[]> Signature(string text)
     {
         using var key = ECDsa.Create();

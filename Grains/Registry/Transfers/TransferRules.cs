@@ -266,10 +266,7 @@ internal sealed class TransferRules(
         foreach (var (to, addressee) in Addressees())
         {
             var id = $"{it.Id}/{to}";
-            changes.Must($"""
-                insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
-                values ({id}, {it.Id}, {to}, {addressee}, {body}, {now}, {now}, 0)
-                """);
+            changes.Must(FilingPost.Queue(id, it.Id, to, addressee, body, now));
         }
 
         return Release(changes);

@@ -9,7 +9,7 @@ namespace Grains.Services;
 public sealed record ActivityNotice(ActivityNews News, string Subject, string Title, string Why, DateTimeOffset At);
 
 /// <summary>Notices about activities, projects, stints and bookings. Each is committed with its cause, together with the inbox line that makes the phone ring.</summary>
-public sealed class ActivityNotices(HubDatabase database) : IFeature
+public sealed class ActivityNotices(HubDatabase database) : IFeature, IExpiring
 {
     /// <summary>Live events that make open pages reload. The first also stands for a new notice.</summary>
     internal const string Activity = "activity", Project = "project";
@@ -34,4 +34,8 @@ public sealed class ActivityNotices(HubDatabase database) : IFeature
     }
 
     internal Task<Changes> Send(ActivityNews news, ActivityRow row, Sql members, DateTimeOffset now, string why = "") => Send(new ActivityNotice(news, row.Id, row.Title, why, now), members);
+
+    Task<IEnumerable<Expiry>> IExpiring.Expiries(DateTimeOffset now) =>
+        Task.FromResult<IEnumerable<Expiry>>([Expiry.Notices(database, "activity_notice", now)]);
+
 }

@@ -21,11 +21,8 @@ public sealed class Topics(CommandRunner commands, HubDatabase database, Working
             : await database.First<long>(today) >= DailyMost ? TopicRefusals.TopicsToday
             : new Changes()
                 .Must($"insert into forum_topic (id, node, member, title, at, active_at) select {id}, {asked.Node}, {by.Member}, {title}, {now}, {now} where ({today}) < {DailyMost}")
-                .Must($"insert into study_thread (id, head, fence, at) values ({id}, {opening.Seq}, 0, {now})")
-                .Must($"""
-                    insert into message (gathering, seq, kind, at, author, client_id, body)
-                    values ({id}, {opening.Seq}, {opening.Kind}, {now}, {by.Member}, {opening.ClientId}, {EntryBody.Write(opening)})
-                    """)
+                .Must(ThreadRows.Create(id, opening.Seq, 0, now))
+                .Must(ThreadRows.Begin(id, opening, by.Member, now))
                 .Must($"""
                     insert into reflection (item, seq, member, nth, root, worth, at)
                     select {id}, {opening.Seq}, {by.Member}, coalesce(max(nth), 0) + 1, {opening.Seq}, {Worth.Nothing}, {now} from reflection where member = {by.Member}

@@ -197,11 +197,7 @@ public sealed partial class MonthClose(
                     insert into month_file (month, addressee, people, sha256, previous, format)
                     values ({month.Text}, {to.Id}, {people}, {sha256}, {previous}, {MonthFile.Format}) on conflict do nothing
                     """)
-                .May($"""
-                    insert into filing (id, matter, sent_to, addressee, body, queued_at, next_at, attempts)
-                    values ({id}, {month.Text}, {head.To}, {to.Id}, {MonthFile.Notice(head, sha256)}, {at}, {at}, 0)
-                    on conflict do nothing
-                    """));
+                .May(FilingPost.Queue(id, month.Text, head.To, to.Id, MonthFile.Notice(head, sha256), at)));
         }
 
         await Must(new Changes().Must($"insert into month_close (month, at) values ({month.Text}, {at})").Audit(MonthActions.Close, $"{month}"));

@@ -136,7 +136,7 @@ public sealed class Readership(
                 on conflict (member, item) do update set place = excluded.place,
                     at = case when study_opened.version < excluded.version then excluded.at else study_opened.at end,
                     version = case when study_opened.version < excluded.version then excluded.version else study_opened.version end
-                """).May($"update inbox set read_at = {clock.Now()}, next_at = null where member = {by.Member} and place = {id} and read_at is null"), by.Member);
+                """).May(Word.Seen(by.Member, id, clock.Now())), by.Member);
     }
 
     public async Task<StudyChoices> Choices(Actor by, CancellationToken cancellation = default)

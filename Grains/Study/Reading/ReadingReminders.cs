@@ -14,7 +14,7 @@ public sealed class ReadingReminders(CommandRunner commands, HubDatabase databas
     {
         var changes = new Changes()
             .May($"delete from reading_reminder where member = {member}")
-            .May($"update inbox set next_at = null where member = {member} and place = {Place}");
+            .May(InboxLines.Silence($"member = {member} and place = {Place}"));
         return await commands.Run(
             asked.Minute switch
             {

@@ -84,10 +84,7 @@ internal sealed partial class ReflectionsGrain(
     private async Task<ReflectionThread> Load()
     {
         var (head, fence) = await database.WriteAsync(
-            async (_, transaction) => (await transaction.Query<(long Head, long Fence)>($"""
-                insert into study_thread (id, head, fence, at) values ({Id}, 0, 1, {clock.Now()})
-                on conflict (id) do update set fence = study_thread.fence + 1 returning head, fence
-                """))[0],
+            async (_, transaction) => (await transaction.Query<(long Head, long Fence)>(ThreadRows.Take(Id, clock.Now())))[0],
             CancellationToken.None);
         var worths = await database.Query<(long Seq, Worth Worth)>($"select seq, worth from reflection where item = {Id}");
         var thread = new ReflectionThread(Id, fence, worths.ToDictionary(static it => it.Seq, static it => it.Worth), options.Value);

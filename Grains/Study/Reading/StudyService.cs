@@ -175,7 +175,7 @@ public sealed class StudyService(CommandRunner commands, HubDatabase database, S
                 .Must(EmptyText(id, now))
                 .May(PlatformPosts.Follow(id, now))
                 .May($"delete from quiz_question where item = {id}")
-                .May($"update inbox set next_at = null where place = {id} and next_at is not null"), id));
+                .May(InboxLines.Silence($"place = {id}")), id));
     });
 
     /// <summary>One officer alone publishes it at once, and everybody whom it concerns is told.</summary>

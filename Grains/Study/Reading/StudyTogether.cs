@@ -43,7 +43,7 @@ public sealed class StudyTogether(
         // The link is stored first, so that the first to arrive see the item. A repeated request gets the same gathering.
         var id = Ids.New("g-");
         var linked = await commands.RunFor(by.Member, asked.RequestId, $"together {item} {node.Id}", _ => Task.FromResult(
-            Rights.AskSummon(by, node.Path) is { } refusal ? refusal : new Changes().Must($"insert into study_gathering (gathering, item) values ({id}, {item})").Answer(id)));
+            Rights.AskSummon(by, node.Path) is { } refusal ? refusal : new Changes().Must(ThreadRows.Link(id, item)).Answer(id)));
         if (linked.Refusal is not null)
         {
             return linked;

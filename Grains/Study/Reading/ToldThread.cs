@@ -25,7 +25,7 @@ public static class ToldThread
             Awards = [.. said.Index().Where(it => worths[it.Index] == Worth.Point)
                 .Select(it => new Award(it.Item.Member, PointRules.Reflection, $"{item}/{it.Index + 1}", it.Item.At))],
         };
-        var thread = new RelationFacts { Writes = new Changes().Must($"insert into study_thread (id, head, fence, at) values ({item}, 0, 1, {said[0].At})").Writes };
+        var thread = new RelationFacts { Writes = new Changes().Must(ThreadRows.Create(item, 0, 1, said[0].At)).Writes };
         if (await journal.AppendAsync(thread) is not Commit.Done and var refused || await journal.AppendAsync(facts) is not Commit.Done and var refusedToo)
         {
             throw new InvalidOperationException($"What was said below {item} could not be written.");

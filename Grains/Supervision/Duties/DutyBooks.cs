@@ -153,7 +153,7 @@ public sealed partial class DutyBooks(
         await reckoner.Reckon([.. touches.Select(static it => (it.Subject, it.Year)), .. due.Select(static it => (it, (int?)null))], clock.Now()))) is null;
 
     private static Changes Take(IEnumerable<Touch> touches) =>
-        touches.Aggregate(new Changes(), static (changes, touch) => changes.Must($"delete from duty_touch where id = {touch.Id}"));
+        touches.Aggregate(new Changes(), static (changes, touch) => changes.Must(DutyTouch.Remove($"id = {touch.Id}")));
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Working out duties was cut off and goes on: {Fault}")]
     private partial void LogCutOff(string fault);

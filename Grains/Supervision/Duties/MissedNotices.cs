@@ -51,9 +51,10 @@ internal static class MissedNotices
             from duty_notice where node = {node} and month = {month.Id} and not exists (
                 select 1 from duty d where d.node = {node} and d.state = 'Missed' and d.ends_at > {month.Begins(calendar)} and d.ends_at <= {month.Ends(calendar)})
             """;
-        changes.May($"""
-            delete from inbox where event = {Event + month.Id} and member in (select member {cleared})
+        Sql obsolete = $"""
+            event = {Event + month.Id} and member in (select member {cleared})
                 and not exists (select 1 from duty_notice o where o.member = inbox.member and o.month = {month.Id} and o.node <> {node})
-            """).May($"delete {cleared}");
+            """;
+            changes.May(InboxLines.Remove(obsolete)).May($"delete {cleared}");
     }
 }
