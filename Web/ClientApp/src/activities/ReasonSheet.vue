@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import FormSheet from '@/shared/components/FormSheet.vue'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 export interface Reasoned {
   title: string
@@ -37,7 +37,7 @@ async function run(requestId: string) {
       :label="step.label ?? $t('activity.reason')"
       :hint="step.hint"
       :optional="step.optional"
-      lines
+      :rows="2"
       testid="reason"
     />
   </FormSheet>

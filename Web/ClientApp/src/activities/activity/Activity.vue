@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
-import { useResource } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'

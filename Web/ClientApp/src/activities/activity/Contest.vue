@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ActivityPage, BidView, ContestView, HostUnit } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'

@@ -5,7 +5,7 @@ import type { ActivityPage, HostUnit } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { fromField, toField } from '@/shared/format/time'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '../UnitSelect.vue'
 
 /** Proposes an activity to one of `units`, or changes `activity`. */
@@ -69,9 +69,9 @@ async function save(requestId: string) {
       </div>
     </fieldset>
     <p v-if="form.kind === 'aid'" class="small">{{ t('activity.households') }}</p>
-    <TextField v-model="form.title" :label="t('activity.fields.title')" testid="plan-title" />
-    <TextField v-model="form.place" :label="t('activity.fields.place')" testid="plan-place" />
-    <TextField v-model="form.about" :label="t('activity.fields.about')" lines optional />
+    <TextField v-model="form.title" :label="t('activity.fields.title')" testid="plan-title" :most="60" />
+    <TextField v-model="form.place" :label="t('activity.fields.place')" testid="plan-place" :most="60" />
+    <TextField v-model="form.about" :label="t('activity.fields.about')" :rows="2" optional />
     <fieldset>
       <legend class="legend">{{ t('activity.fields.who') }}</legend>
       <div class="choices">
@@ -88,6 +88,7 @@ async function save(requestId: string) {
         v-model="it.title"
         :label="t('activity.fields.option', { n: nth + 1 })"
         optional
+        :most="60"
       />
       <label class="field"
         ><span>{{ t('activity.fields.from') }}</span

@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import type { HostUnit, ProjectStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '../UnitSelect.vue'
 
 const props = defineProps<{ units: HostUnit[] }>()
@@ -37,16 +37,16 @@ async function send(requestId: string) {
     @close="emit('close')"
   >
     <UnitSelect v-model="node" :label="t('projects.fields.node')" :units="units" />
-    <TextField v-model="plan.title" :label="t('activity.fields.title')" testid="offer-title" />
-    <TextField v-model="plan.about" :label="t('projects.fields.about')" lines testid="offer-about" />
-    <TextField v-model="plan.sites" :label="t('projects.fields.sites')" optional />
-    <TextField v-model="plan.partners" :label="t('projects.fields.partners')" optional />
+    <TextField v-model="plan.title" :label="t('activity.fields.title')" testid="offer-title" :most="60" />
+    <TextField v-model="plan.about" :label="t('projects.fields.about')" :rows="2" testid="offer-about" />
+    <TextField v-model="plan.sites" :label="t('projects.fields.sites')" optional :most="60" />
+    <TextField v-model="plan.partners" :label="t('projects.fields.partners')" optional :most="60" />
     <label class="field"
       ><span>{{ t('projects.fields.places') }}</span
       ><input v-model.number="plan.places" class="input" type="number" min="0" max="2000" required
     /></label>
     <fieldset v-for="(it, nth) in plan.steps" :key="nth" class="stack">
-      <TextField v-model="it.title" :label="t('projects.fields.step', { n: nth + 1 })" />
+      <TextField v-model="it.title" :label="t('projects.fields.step', { n: nth + 1 })" :most="60" />
       <input
         v-model="it.day"
         class="input"

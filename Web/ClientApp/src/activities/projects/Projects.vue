@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
-import Tabs from '../Tabs.vue'
+import ActivityTabs from '@/activities/ActivityTabs.vue'
 import { useOpenPage } from '../useOpenPage'
 import OfferSheet from './OfferSheet.vue'
 import ProjectTag from './ProjectTag.vue'
@@ -19,7 +19,7 @@ const offering = ref(false)
 
 <template>
   <div class="page narrow stack">
-    <Tabs />
+    <ActivityTabs />
     <div class="spread">
       <h1>{{ t('projects.title') }}</h1>
       <button

@@ -4,7 +4,7 @@ import { PICTURE_TYPES, preparePicture } from '@/member/room/picture'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 const props = defineProps<{ id: string; step?: string; reload: () => Promise<unknown> }>()
 const emit = defineEmits<{ close: [] }>()
@@ -43,7 +43,7 @@ async function send(requestId: string) {
       v-model="form.text"
       :label="t('projects.fields.progress')"
       :hint="t('projects.reportHint')"
-      lines
+      :rows="2"
       testid="report-text"
     />
     <label class="field"

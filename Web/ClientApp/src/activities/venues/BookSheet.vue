@@ -6,7 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Hours from '../Hours.vue'
 import { DAY_MINUTES, dayIn, momentOf } from '../minutes'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '../UnitSelect.vue'
 import { useVenueWords } from './useVenueWords'
 
@@ -47,7 +47,7 @@ async function send(requestId: string) {
     :run="send"
     @close="emit('close')"
   >
-    <TextField v-model="form.purpose" :label="t('venues.fields.purpose')" testid="book-purpose" />
+    <TextField v-model="form.purpose" :label="t('venues.fields.purpose')" testid="book-purpose" :most="60" />
     <label class="field"
       ><span>{{ t('venues.fields.day') }}</span
       ><input

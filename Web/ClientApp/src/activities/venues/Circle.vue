@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get, post } from '@/shared/api/http'
 import type { CircleUnit, Coordinates } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useList } from '@/shared/pages/useList'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import PositionFields from './PositionFields.vue'
 import { useVenueWords } from './useVenueWords'
 
@@ -97,7 +97,7 @@ async function savePolicy(requestId: string) {
       :run="savePlace"
       @close="place = undefined"
     >
-      <TextField v-model="place.address" :label="t('venues.circle.address')" />
+      <TextField v-model="place.address" :label="t('venues.circle.address')" :most="60" />
       <PositionFields v-model="place.position" />
     </FormSheet>
     <FormSheet
@@ -112,7 +112,7 @@ async function savePolicy(requestId: string) {
         ><span>{{ t('venues.circle.metres') }}</span
         ><input v-model.number="policy.metres" class="input" type="number" min="100" max="10000" required
       /></label>
-      <TextField v-model="policy.source" :label="t('venues.circle.source')" />
+      <TextField v-model="policy.source" :label="t('venues.circle.source')" :most="60" />
     </FormSheet>
   </div>
 </template>

@@ -5,7 +5,7 @@ import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { dayIn } from '../minutes'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ close: [] }>()
@@ -42,6 +42,6 @@ async function send(requestId: string) {
       ><span>{{ t(`venues.close.${it}`) }}</span
       ><input v-model="form[it]" class="input" type="date" :min="dayIn(0)" :required="it === 'from'"
     /></label>
-    <TextField v-model="form.reason" :label="t('activity.reason')" testid="close-reason" />
+    <TextField v-model="form.reason" :label="t('activity.reason')" testid="close-reason" :most="60" />
   </FormSheet>
 </template>

@@ -6,7 +6,7 @@ import type { Coordinates, HostUnit, VenuePlan, VenueView } from '@/shared/api/s
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import Hours from '../Hours.vue'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '../UnitSelect.vue'
 import PositionFields from './PositionFields.vue'
 
@@ -51,7 +51,7 @@ async function send(requestId: string) {
     @close="emit('close')"
   >
     <UnitSelect v-if="units" v-model="node" :label="t('venues.fields.node')" :units="units" />
-    <TextField v-model="form.name" :label="t('venues.fields.name')" />
+    <TextField v-model="form.name" :label="t('venues.fields.name')" :most="60" />
     <div class="choices">
       <label v-for="it in ['centre', 'station']" :key="it" class="choice"
         ><input v-model="form.kind" type="radio" name="kind" :value="it" /><span>{{
@@ -59,9 +59,9 @@ async function send(requestId: string) {
         }}</span></label
       >
     </div>
-    <TextField v-model="form.address" :label="t('venues.fields.address')" />
+    <TextField v-model="form.address" :label="t('venues.fields.address')" :most="60" />
     <PositionFields v-model="position" />
-    <TextField v-model="form.phone" :label="t('venues.fields.phone')" optional />
+    <TextField v-model="form.phone" :label="t('venues.fields.phone')" optional :most="60" />
     <label class="field"
       ><span>{{ t('venues.fields.seats') }}</span
       ><input v-model.number="form.seats" class="input" type="number" min="0" max="10000" required

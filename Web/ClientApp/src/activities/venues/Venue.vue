@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
-import { useAction, useResource } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
-import Tabs from '../Tabs.vue'
+import ActivityTabs from '@/activities/ActivityTabs.vue'
 import { useOpenPage } from '../useOpenPage'
 import Bookings from './Bookings.vue'
 import ImportSheet from './ImportSheet.vue'
@@ -43,7 +43,7 @@ function locate() {
 
 <template>
   <div class="page narrow stack">
-    <Tabs />
+    <ActivityTabs />
     <h1>{{ t('venues.title') }}</h1>
     <Bookings v-if="own?.bookings.length" :bookings="own.bookings" :reload="loadOwn" linked />
     <p v-if="data?.units.length" class="row">

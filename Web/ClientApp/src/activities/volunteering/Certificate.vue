@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'

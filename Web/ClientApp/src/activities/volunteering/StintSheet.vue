@@ -4,7 +4,7 @@ import type { StintFacts } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { toField } from '@/shared/format/time'
 import { serverNow } from '@/shared/live/clock'
-import TextField from '../TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** What was done, when and for how long. The slot says by whom or for whom. */
 const props = defineProps<{
@@ -36,6 +36,7 @@ async function run(requestId: string) {
       :label="$t('volunteering.fields.work')"
       :hint="$t('volunteering.noPlace')"
       testid="stint-work"
+      :most="60"
     />
     <label class="field"
       ><span>{{ $t('volunteering.fields.day') }}</span

@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { readCorrections } from '@/member/data/api'
 import HourDispute from '@/member/training/HourDispute.vue'
-import Pending from '@/member/training/Pending.vue'
-import { useAction, useResource } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction, useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { StintFacts } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -14,7 +14,7 @@ import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import AppealLink from '@/shared/pages/AppealLink.vue'
 import Picker, { type Choice } from '../Picker.vue'
-import Tabs from '../Tabs.vue'
+import ActivityTabs from '@/activities/ActivityTabs.vue'
 import { hoursOf } from './hours'
 import StintLine from './StintLine.vue'
 import StintSheet from './StintSheet.vue'
@@ -43,7 +43,7 @@ const withdraw = (id: string) =>
 
 <template>
   <div class="page narrow stack">
-    <Tabs />
+    <ActivityTabs />
     <div class="spread">
       <h1>{{ t('volunteering.title') }}</h1>
       <select v-model="year" class="input" :aria-label="t('volunteering.year')">

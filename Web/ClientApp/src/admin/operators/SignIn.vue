@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import { post } from '@/shared/api/http'
 import type { AuthenticatorKey, Operator } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'

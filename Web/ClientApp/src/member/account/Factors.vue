@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, shallowRef } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import { askBrowser } from '@/public/factor/passkey'
 import { get, post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'

@@ -9,7 +9,7 @@ import type { Tile } from '@/shared/routes'
 import { casePath } from './api'
 import CaseRow from './CaseRow.vue'
 import { withKinds } from './kinds'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { useKeptList } from './useKeptList'
 
 /** 诉求与服务: what one can ask for, then one's own cases. */
@@ -46,7 +46,7 @@ useNotice(['case'], list.load)
       </RouterLink>
     </nav>
     <h2>{{ t('cases.mine') }}</h2>
-    <Stale :list="list" />
+    <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
     <Loading v-if="!items && !refusal" :rows="3" />
     <StateBlock v-else-if="items && !items.length" class="card" :text="t('cases.none')" />
     <ul v-else-if="items" class="list card">

@@ -3,7 +3,7 @@ import { computed, reactive, ref } from 'vue'
 import type { CaseStep, CaseView, TakeCaseStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { ALL } from './api'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from './useCaseWords'
 
 /** A step that needs something written. A new version of an answer begins as the last one. */
@@ -93,8 +93,9 @@ async function send(requestId: string) {
         v-model="text"
         :label="$t(`cases.texts.${step}`)"
         :optional="step === 'withdraw' || step === 'unsolved'"
-        :readers="audiences.length > 1 ? undefined : readers(view, audience)"
+        :hint="audiences.length > 1 ? undefined : readers(view, audience)"
         testid="step-text"
+        :rows="3"
       />
       <label v-if="step === 'decline'" class="field">
         <span>{{ $t('cases.responsible') }}</span>

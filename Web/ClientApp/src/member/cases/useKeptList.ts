@@ -1,4 +1,4 @@
-import { ref, type WatchSource } from 'vue'
+import { computed, ref, type WatchSource } from 'vue'
 import { serverNow } from '@/shared/live/clock'
 import { useList, type Page } from '@/shared/pages/useList'
 
@@ -10,5 +10,6 @@ export function useKeptList<T>(read: (from?: string) => Promise<Page<T>>, filter
     readAt.value = serverNow()
     return page
   }, filters)
-  return { ...list, readAt }
+  const asOf = computed(() => (list.items.value?.length ? readAt.value : undefined))
+  return { ...list, asOf }
 }

@@ -6,7 +6,6 @@ const words: typeof zh = {
   reportLine: 'Opens a page of its own. It is not linked to your account, and is never listed here.',
   mine: 'My cases',
   none: 'No cases yet. Once you file one above, you will see here how it stands, who has it and when the answer is due.',
-  asOf: 'As of {t}',
   kinds: {
     appeal: 'Appeal',
     service: 'Service request',

@@ -4,7 +4,6 @@ export default {
   report: '举报',
   reportLine: '在新页面里写，不和你的账号关联，也不会出现在上面的事项里。',
   none: '还没有事项。从上面选一项提出后，这里会显示办到哪一步、谁在办、哪天前答复。',
-  asOf: '截至 {t}',
   kinds: {
     appeal: '申诉',
     service: '办事',

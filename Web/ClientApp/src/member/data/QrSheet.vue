@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import Sheet from '@/shared/components/Sheet.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import QrCode from './QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 
 /** An address of the hub, to be scanned or read out. */
 const props = defineProps<{ path: string; what: string; line: string }>()

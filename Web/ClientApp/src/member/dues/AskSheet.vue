@@ -6,7 +6,7 @@ import FormSheet from '@/shared/components/FormSheet.vue'
 import { monthFromNow, useMoney } from './money'
 import MonthField from './MonthField.vue'
 import SelectField from './SelectField.vue'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** A request that goes to the secretary. */
 const props = defineProps<{
@@ -52,7 +52,12 @@ async function send(requestId: string) {
         />
       </label>
     </template>
-    <TextField v-model="form.note" :label="t('dues.reason')" :optional="kind !== 'relief'" />
+    <TextField
+      v-model="form.note"
+      :label="t('dues.reason')"
+      :optional="kind !== 'relief'"
+      autocomplete="off"
+    />
     <Purpose v-if="kind === 'relief'" of="hardship" />
   </FormSheet>
 </template>

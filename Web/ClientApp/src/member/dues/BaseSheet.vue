@@ -8,7 +8,7 @@ import MoneyField from './MoneyField.vue'
 import MonthField from './MonthField.vue'
 import { baseOf, INCOMES, itemsOf } from './payslip'
 import SelectField from './SelectField.vue'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** Works out a base on the device and sends only the result: as a proposal, or for `member` as the finance officer. */
 const props = defineProps<{ from?: string; member?: string }>()
@@ -58,7 +58,7 @@ async function send(requestId: string) {
         :label="t(`dues.payslip.${it}`)"
         :optional="index > 0 && income !== 'selfEmployed'"
       />
-      <TextField v-if="items.length" v-model="currency" :label="t('dues.currency')" />
+      <TextField v-if="items.length" v-model="currency" :label="t('dues.currency')" autocomplete="off" />
     </div>
     <Purpose of="income" />
     <MonthField v-model="since" :label="t('dues.since')" :from="-35" :to="11" />

@@ -3,7 +3,7 @@ import type { DuesView } from '@/shared/api/schema'
 import { useMoney } from './money'
 import MoneyField from './MoneyField.vue'
 import SelectField from './SelectField.vue'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import type { BillChoice } from './useBill'
 
 /** Folded away, because Hub never suggests paying more. */
@@ -30,6 +30,7 @@ const CENTRE_FEN = 100_000
         v-if="(choice.extra ?? 0) >= CENTRE_FEN"
         v-model="choice.note"
         :label="t('dues.centreNote')"
+        autocomplete="off"
       />
     </div>
   </details>

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { post } from '@/shared/api/http'
 import { copyText } from '@/shared/components/copy'
 import Sheet from '@/shared/components/Sheet.vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import Loaded from './Loaded.vue'
 import { figuresOf } from './useFigures'
 

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { fileCorrection } from '@/member/data/api'
 import ExcuseButton from '@/member/now/ExcuseButton.vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { readGathering } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue'
 import { VOTING_KINDS } from '@/member/room/useRoom'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { readMinutes } from '@/shared/api/gatherings'
 import type { Brief, Minutes } from '@/shared/api/wire'
 import { useFormat } from '@/shared/format/useFormat'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import PlannedVotes from '@/member/votes/PlannedVotes.vue'
 import { get, link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import Purpose from '@/member/data/Purpose.vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { excuseMyself } from '@/shared/api/gatherings'
 import { post } from '@/shared/api/http'
 import type { MeetingReply } from '@/shared/api/schema'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { del, get, post } from '@/shared/api/http'
 import { RefusedError } from '@/shared/api/refusal'
 import type { MeetingPaper } from '@/shared/api/schema'

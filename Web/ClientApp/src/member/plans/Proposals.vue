@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { MeetingPlanView } from '@/shared/api/schema'
 import { LIMITS } from '@/shared/api/wire'

@@ -4,10 +4,10 @@ import { useRouter } from 'vue-router'
 import { post } from '@/shared/api/http'
 import { randomId } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
-import ActButton from './ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from './LinkSheet.vue'
 import PersonFields from './PersonFields.vue'
-import TextArea from './TextArea.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** 个人自荐, with or without an account. */
 const props = defineProps<{ id: string; title: string }>()
@@ -30,7 +30,13 @@ async function apply(requestId: string) {
 <template>
   <ActButton :label="$t('selections.apply')" :title="title" testid="apply" :run="apply" @done="emit('done')">
     <PersonFields v-model:name="form.name" v-model:phone="form.phone" :known="known" />
-    <TextArea v-model="form.statement" :label="$t('selections.statement')" />
+    <TextField
+      v-model="form.statement"
+      :label="$t('selections.statement')"
+      :rows="3"
+      :most="500"
+      testid="text"
+    />
     <p class="small quiet">{{ $t('selections.privacy') }}</p>
   </ActButton>
   <LinkSheet v-if="applied" :path="page" :text="$t('selections.link.own')" @close="router.push(page)" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import CopyField from '@/shared/components/CopyField.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 

@@ -4,10 +4,10 @@ import { post } from '@/shared/api/http'
 import type { CandidateStep, OwnApplication, ScorePart } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import AppealLink from '@/shared/pages/AppealLink.vue'
-import ActButton from './ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import PostFacts from './PostFacts.vue'
 import ScoreList from './ScoreList.vue'
-import TextArea from './TextArea.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** An application as the candidate reads it: by their link, or as a member. */
 const props = defineProps<{ application: OwnApplication; link?: string }>()
@@ -53,7 +53,7 @@ const take = (step: CandidateStep, part?: ScorePart) => (requestId: string) =>
         @open="text = ''"
         @done="emit('done')"
       >
-        <TextArea v-model="text" :label="t('selections.whatIsWrong')" />
+        <TextField v-model="text" :label="t('selections.whatIsWrong')" :rows="3" :most="500" testid="text" />
       </ActButton>
     </ScoreList>
     <div v-if="application.post.state === 'open' && application.stage !== 'withdrawn'" class="row">

@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -67,7 +67,7 @@ const follow = (id: string) =>
   >
     <template v-if="draft">
       <p v-if="said">{{ said }}</p>
-      <TextField v-else v-model="text" :label="$t('suggestions.text')" testid="suggestion-text" />
+      <TextField v-else v-model="text" :label="$t('suggestions.text')" testid="suggestion-text" :rows="3" />
       <template v-if="draft.similar.length">
         <h3>{{ $t('suggestions.similar') }}</h3>
         <ul class="list">

@@ -10,8 +10,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import BaseForm from './BaseForm.vue'
-import Pending from './Pending.vue'
-import { useAction, useResource } from './requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction, useResource } from '@/shared/pages/requests'
 import VisitForm from './VisitForm.vue'
 
 /** A training base and its visits. Its organisers manage it on the same page. */

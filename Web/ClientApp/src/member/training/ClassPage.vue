@@ -10,8 +10,8 @@ import { useNotice } from '@/shared/live/useNotice'
 import CertificateTag from './CertificateTag.vue'
 import ClassFacts from './ClassFacts.vue'
 import ExamCard from './ExamCard.vue'
-import Pending from './Pending.vue'
-import { useAction, useResource } from './requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction, useResource } from '@/shared/pages/requests'
 
 /** A class or course for a participant: enrol, check in, take the exam. */
 const EARLY_CHECK_IN_MS = 30 * 60_000

@@ -6,7 +6,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import Countdown from '@/shared/components/Countdown.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
-import { useAction } from './requests'
+import { useAction } from '@/shared/pages/requests'
 
 /** An exam or a course's quiz. The countdown is only a display: the server hands in when time is up. */
 const props = defineProps<{ id: string; exam: ExamView; plan: ClassPlan; reload: () => Promise<void> }>()

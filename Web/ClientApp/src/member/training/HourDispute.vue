@@ -5,7 +5,7 @@ import type { Correction } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
-import { useAction } from './requests'
+import { useAction } from '@/shared/pages/requests'
 
 /** 有误 for one figure of hours, and what became of it. `corrections` come newest first. */
 const props = defineProps<{

@@ -11,8 +11,8 @@ import { useNotice } from '@/shared/live/useNotice'
 import CertificateTag from './CertificateTag.vue'
 import HourDispute from './HourDispute.vue'
 import HourEvents from './HourEvents.vue'
-import Pending from './Pending.vue'
-import { useResource } from './requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 
 /** The member's 学时 and certificates, for 我的学习. */
 const YEARS = 5

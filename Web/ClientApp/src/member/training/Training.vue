@@ -5,8 +5,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import { serverNow } from '@/shared/live/clock'
 import { useNotice } from '@/shared/live/useNotice'
 import ClassRows from './ClassRows.vue'
-import Pending from './Pending.vue'
-import { useResource } from './requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 
 /** The classes, courses and bases that are open to the member. */
 const { t } = useFormat()

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import type { Transfer } from './api'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import { get, post } from '@/shared/api/http'
 import CopyField from '@/shared/components/CopyField.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'

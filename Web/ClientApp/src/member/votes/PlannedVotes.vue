@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { AnnouncedVote, Choice, VoteOffer } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import { newReceipt } from '@/member/rights/api'
 import { post } from '@/shared/api/http'
 import type { AgencyContact } from '@/shared/api/schema'

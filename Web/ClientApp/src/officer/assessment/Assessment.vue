@@ -13,7 +13,7 @@ import { postsOf, useView } from './pages'
 import Reading from './Reading.vue'
 import ScoreCard from './ScoreCard.vue'
 import StepSheet from './StepSheet.vue'
-import Tabs from './Tabs.vue'
+import AssessmentTabs from './AssessmentTabs.vue'
 import { useWords } from './useWords'
 
 /** An organisation's own score, and those of the organisations that it assesses: by name, never by score. */
@@ -56,7 +56,7 @@ const remarks = (it: Assessed) =>
 
 <template>
   <div class="page narrow stack">
-    <Tabs at="assessment" />
+    <AssessmentTabs at="assessment" />
     <header>
       <RouterLink v-if="data?.parent" class="link small" :to="pathOf(data.parent)">{{
         t('assessment.up')

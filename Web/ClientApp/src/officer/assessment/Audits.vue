@@ -6,7 +6,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
 import AuditLine from './AuditLine.vue'
 import { paged, useReload } from './pages'
-import Tabs from './Tabs.vue'
+import AssessmentTabs from './AssessmentTabs.vue'
 
 /** The audits at the officer's posts and those that they conduct, or all at and below one organisation. */
 const route = useRoute()
@@ -27,7 +27,7 @@ useReload(list.load)
     :empty="$t('assessment.audit.none')"
     :more="$t('act.more')"
   >
-    <template #above><Tabs at="audits" /></template>
+    <template #above><AssessmentTabs at="audits" /></template>
     <template #default="{ items }">
       <ul class="card list">
         <AuditLine v-for="it in items" :key="it.id" :audit="it" />

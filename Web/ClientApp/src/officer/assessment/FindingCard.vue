@@ -6,7 +6,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNow } from '@/shared/live/clock'
 import { today } from './pages'
 import StepSheet from './StepSheet.vue'
-import TextField from './TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 /** A finding: what it waits for, what has happened, and the steps that are the reader's. */
 const props = defineProps<{ view: FindingView }>()
@@ -86,6 +86,8 @@ const send = (requestId: string, text: string) =>
         v-model="cause"
         :label="t('assessment.finding.cause')"
         testid="finding-cause"
+        :rows="3"
+        :most="500"
       />
       <template #after>
         <label v-if="chosen.step === 'plan'" class="field">

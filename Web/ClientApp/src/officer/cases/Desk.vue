@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import Case from '@/member/cases/Case.vue'
 import CaseRow from '@/member/cases/CaseRow.vue'
 import { withKinds } from '@/member/cases/kinds'
-import Stale from '@/member/cases/Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { useKeptList } from '@/member/cases/useKeptList'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
@@ -47,7 +47,7 @@ useNotice(['desk'], () => Promise.all([list.load(), shown.value?.load()]))
       </p>
       <Pools />
       <AgencyClocks :cases="items ?? []" />
-      <Stale :list="list" />
+      <Stale look="list" :as-of="list.asOf.value" :refusal="list.refusal.value" @retry="list.load" />
       <Loading v-if="!items && !refusal" :rows="5" />
       <StateBlock
         v-else-if="items && !items.length"

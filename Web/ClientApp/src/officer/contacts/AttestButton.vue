@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { reactive, shallowRef } from 'vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import { post } from '@/shared/api/http'
 import type { AttestedFacts as Facts } from '@/shared/api/schema'
 import AttestedFacts from './AttestedFacts.vue'
@@ -37,8 +37,18 @@ const ask = (requestId: string) =>
     @open="preview"
     @done="emit('done')"
   >
-    <TextField v-model="form.bank" :label="$t('contacts.attestations.bank')" data-testid="bank" />
-    <TextField v-model="form.purpose" :label="$t('contacts.attestations.purpose')" data-testid="purpose" />
+    <TextField
+      v-model="form.bank"
+      :label="$t('contacts.attestations.bank')"
+      data-testid="bank"
+      autocomplete="off"
+    />
+    <TextField
+      v-model="form.purpose"
+      :label="$t('contacts.attestations.purpose')"
+      data-testid="purpose"
+      autocomplete="off"
+    />
     <NumberField v-model="form.days" :label="$t('contacts.attestations.days')" :min="1" :max="90" />
     <p class="small quiet">{{ $t('contacts.attestations.says') }}</p>
     <AttestedFacts v-if="shown" :facts="shown" />

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import { post } from '@/shared/api/http'
 import CopyField from '@/shared/components/CopyField.vue'
 import Loading from '@/shared/components/Loading.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import { post } from '@/shared/api/http'
 import type { AttestationLine } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'

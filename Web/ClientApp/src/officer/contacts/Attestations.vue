@@ -4,7 +4,7 @@ import { get } from '@/shared/api/http'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import AttestationRow from './AttestationRow.vue'
-import Tabs from './Tabs.vue'
+import ContactTabs from './ContactTabs.vue'
 
 const list = usePages((skip) => get('/api/attestations', { skip }))
 useNotice(['contact'], list.load)
@@ -18,7 +18,7 @@ useNotice(['contact'], list.load)
     :empty="$t('contacts.attestations.none')"
     :more="$t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><ContactTabs /></template>
     <template #filters>
       <p>
         <RouterLink class="link" to="/org/enterprises">{{ $t('contacts.attestations.start') }}</RouterLink>

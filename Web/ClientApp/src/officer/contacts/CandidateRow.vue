@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import NumberField from '@/member/elections/NumberField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import ScoreList from '@/member/selections/ScoreList.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { CandidateLine, ScorePart, SelectionDesk } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -73,7 +73,13 @@ const answer = (part: ScorePart) => (requestId: string) =>
       >
         <p class="quiet">{{ it.dispute?.text }}</p>
         <NumberField v-model="score" :label="t('contacts.selections.rightScore')" :min="0" :max="100" />
-        <TextArea v-model="text" :label="t('contacts.selections.answer')" />
+        <TextField
+          v-model="text"
+          :label="t('contacts.selections.answer')"
+          :rows="3"
+          :most="500"
+          testid="text"
+        />
       </ActButton>
     </ScoreList>
     <p v-if="deciding" class="small">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import TextField from '@/member/dues/TextField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from '@/member/selections/LinkSheet.vue'
 import { get, post } from '@/shared/api/http'
 import type { GivenLink } from '@/shared/api/schema'
@@ -67,7 +67,12 @@ const stateOf = (it: GivenLink) =>
         @open="form.link = randomId()"
         @done="load"
       >
-        <TextField v-model="form.name" :label="t('selections.name')" data-testid="contact-name" />
+        <TextField
+          v-model="form.name"
+          :label="t('selections.name')"
+          data-testid="contact-name"
+          autocomplete="off"
+        />
         <DayField v-model="form.lastDay" :label="t('contacts.card.lastDay')" :from="0" :to="364" />
       </ActButton>
       <AttestButton v-if="current && data.facts" :enterprise="id" :facts="data.facts" @done="load" />

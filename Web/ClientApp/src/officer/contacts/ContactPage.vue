@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import { usePolled } from '@/shared/pages/usePolled'
 import { post } from '@/shared/api/http'
 import { refusalOf } from '@/shared/api/refusal'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import ActButton from '@/member/selections/ActButton.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { usePages } from '@/member/selections/usePages'
 import { get, post } from '@/shared/api/http'
 import type { ContractLine } from '@/shared/api/schema'
@@ -11,7 +11,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import FileButton from './FileButton.vue'
 import FilingRow from './FilingRow.vue'
 import PolicyCard from './PolicyCard.vue'
-import Tabs from './Tabs.vue'
+import ContactTabs from './ContactTabs.vue'
 
 /** Filed changes of the reader's own contract, and of those of the secretaries below. */
 const { t } = useFormat()
@@ -39,7 +39,7 @@ const answer = (id: string, objects: boolean) => (requestId: string) =>
     :empty="t('contacts.contracts.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><ContactTabs /></template>
     <template #filters>
       <div v-if="mayFile" class="row"><FileButton @done="list.load" /></div>
     </template>
@@ -67,10 +67,13 @@ const answer = (id: string, objects: boolean) => (requestId: string) =>
               @open="text = ''"
               @done="list.load"
             >
-              <TextArea
+              <TextField
                 v-model="text"
                 :label="t(`contacts.contracts.${act}Text`)"
                 :optional="act !== 'object'"
+                :rows="3"
+                :most="500"
+                testid="text"
               />
               <p v-if="it.contact" class="small quiet">{{ t('contacts.contracts.contactReads') }}</p>
             </ActButton>

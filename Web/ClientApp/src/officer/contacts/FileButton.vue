@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import { post } from '@/shared/api/http'
 import type { ContractKind } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -37,12 +36,24 @@ async function file(requestId: string) {
     :run="file"
     @done="emit('done')"
   >
-    <TextField v-if="link" v-model="name" :label="t('contacts.contracts.whose')" data-testid="whose" />
+    <TextField
+      v-if="link"
+      v-model="name"
+      :label="t('contacts.contracts.whose')"
+      data-testid="whose"
+      autocomplete="off"
+    />
     <ChoiceField v-model="change.kind" :label="t('contacts.contracts.kind')" :options="kinds" />
     <DayField v-model="change.effectiveOn" :label="t('contacts.contracts.day')" :from="-365" :to="365" />
     <p v-if="change.effectiveOn && change.effectiveOn <= inDays(0)" class="small" role="status">
       {{ t('contacts.contracts.willBeLate') }}
     </p>
-    <TextArea v-model="change.text" :label="t('contacts.contracts.what')" />
+    <TextField
+      v-model="change.text"
+      :label="t('contacts.contracts.what')"
+      :rows="3"
+      :most="500"
+      testid="text"
+    />
   </ActButton>
 </template>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { useRouter } from 'vue-router'
-import TextField from '@/member/dues/TextField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import Questions from '@/officer/study/Questions.vue'
 import { post } from '@/shared/api/http'
 import type { QuizQuestion } from '@/shared/api/schema'
@@ -28,8 +27,19 @@ async function open(requestId: string) {
     testid="select"
     :run="open"
   >
-    <TextField v-model="form.title" :label="$t('contacts.selections.post')" data-testid="post" />
-    <TextArea v-model="form.text" :label="$t('contacts.selections.text')" />
+    <TextField
+      v-model="form.title"
+      :label="$t('contacts.selections.post')"
+      data-testid="post"
+      autocomplete="off"
+    />
+    <TextField
+      v-model="form.text"
+      :label="$t('contacts.selections.text')"
+      :rows="3"
+      :most="500"
+      testid="text"
+    />
     <DayField v-model="form.lastDay" :label="$t('contacts.selections.lastDay')" :from="10" :to="180" />
     <Questions v-model="form.questions" :title="$t('contacts.selections.questions')" :most="50" />
     <p class="small quiet">{{ $t('contacts.selections.questionsHint') }}</p>

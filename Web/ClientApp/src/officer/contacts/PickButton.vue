@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { MemberLine } from '@/member/rights/api'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import PersonPicker from '@/officer/offices/PersonPicker.vue'
 
 /** A button whose form asks for one person of a node. */

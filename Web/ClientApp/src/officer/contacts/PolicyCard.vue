@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useLoaded } from '@/shared/pages/useLoaded'
@@ -41,8 +41,8 @@ const save = (requestId: string) => post('/api/enterprise-contact/policy', { ...
             :min="1"
             :max="60"
           />
-          <TextField v-model="form.reason" :label="t('contacts.policy.reason')" />
-          <TextField v-model="form.source" :label="t('contacts.policy.source')" />
+          <TextField v-model="form.reason" :label="t('contacts.policy.reason')" autocomplete="off" />
+          <TextField v-model="form.source" :label="t('contacts.policy.source')" autocomplete="off" />
           <DayField v-model="form.since" :label="t('contacts.policy.since')" :from="0" :to="365" />
           <p class="small quiet">{{ t('contacts.policy.running') }}</p>
         </template>

@@ -2,10 +2,10 @@
 import { computed, reactive, ref } from 'vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
 import type { MemberLine } from '@/member/rights/api'
-import ActButton from '@/member/selections/ActButton.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
 import LinkSheet from '@/member/selections/LinkSheet.vue'
 import PersonFields from '@/member/selections/PersonFields.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import PersonPicker from '@/officer/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
@@ -51,7 +51,13 @@ async function recommend(requestId: string) {
     <ChoiceField v-model="known" :label="t('contacts.selections.whom')" :options="kinds" />
     <PersonPicker v-if="known" v-model="person" :node="node" />
     <PersonFields v-else v-model:name="form.name" v-model:phone="form.phone" />
-    <TextArea v-model="form.statement" :label="t('contacts.selections.why')" />
+    <TextField
+      v-model="form.statement"
+      :label="t('contacts.selections.why')"
+      :rows="3"
+      :most="500"
+      testid="text"
+    />
   </ActButton>
   <p v-if="sent && known" class="small" role="status">
     {{ t('contacts.selections.recommended', { name: person?.name }) }}

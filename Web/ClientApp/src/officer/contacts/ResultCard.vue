@@ -2,8 +2,8 @@
 import { computed, reactive } from 'vue'
 import ChoiceField from '@/member/elections/ChoiceField.vue'
 import NumberField from '@/member/elections/NumberField.vue'
-import ActButton from '@/member/selections/ActButton.vue'
-import TextArea from '@/member/selections/TextArea.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { SelectionDesk, SelectionResult } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
@@ -98,7 +98,13 @@ const install = (requestId: string, member?: string) =>
             :max="5"
           />
         </template>
-        <TextArea v-model="form.answer" :label="t('contacts.result.answer')" />
+        <TextField
+          v-model="form.answer"
+          :label="t('contacts.result.answer')"
+          :rows="3"
+          :most="500"
+          testid="text"
+        />
       </ActButton>
     </div>
   </section>

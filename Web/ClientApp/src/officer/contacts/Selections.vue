@@ -5,7 +5,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import PolicyCard from './PolicyCard.vue'
-import Tabs from './Tabs.vue'
+import ContactTabs from './ContactTabs.vue'
 
 const { t, date } = useFormat()
 const list = usePages((skip) => get('/api/selections', { skip }))
@@ -20,7 +20,7 @@ useNotice(['contact'], list.load)
     :empty="t('contacts.selections.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><ContactTabs /></template>
     <template #filters>
       <p><RouterLink class="link" to="/org/enterprises">{{ t('contacts.selections.start') }}</RouterLink></p>
     </template>

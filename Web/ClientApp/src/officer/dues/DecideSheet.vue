@@ -5,7 +5,7 @@ import type { DuesRequest } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import FactList from '@/member/dues/FactList.vue'
 import { useMoney } from '@/member/dues/money'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 
 const props = defineProps<{ request: DuesRequest; base?: string }>()
 const emit = defineEmits<{ close: [] }>()
@@ -49,6 +49,11 @@ async function decide(requestId: string) {
         }}</span>
       </label>
     </div>
-    <TextField v-model="form.answer" :label="t('funds.answer')" :optional="form.grant && !isFinding" />
+    <TextField
+      v-model="form.answer"
+      :label="t('funds.answer')"
+      :optional="form.grant && !isFinding"
+      autocomplete="off"
+    />
   </FormSheet>
 </template>

@@ -7,7 +7,7 @@ import { useRead } from '@/shared/live/useRead'
 import { monthFromNow, useMoney } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import ConcernRow from '@/member/now/ConcernRow.vue'
 import Paged from '@/officer/funds/Paged.vue'
 import PayerSheet from './PayerSheet.vue'
@@ -32,7 +32,7 @@ if (props.arrears) useRead('arrears')
 
 <template>
   <div v-if="!arrears" class="filters">
-    <TextField v-model="name" :label="t('dues.name')" optional />
+    <TextField v-model="name" :label="t('dues.name')" optional autocomplete="off" />
     <SelectField
       v-model="only"
       :label="t('funds.show')"

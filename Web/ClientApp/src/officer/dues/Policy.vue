@@ -8,7 +8,7 @@ import Loaded from '@/member/dues/Loaded.vue'
 import { monthFromNow, rateText, useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import MonthField from '@/member/dues/MonthField.vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useFigures } from '@/member/dues/useFigures'
 import AccountFields from './AccountFields.vue'
 
@@ -100,7 +100,7 @@ async function save(requestId: string) {
       :run="save"
       @close="policy = undefined"
     >
-      <TextField v-model="policy.source" :label="t('funds.policy.source')" />
+      <TextField v-model="policy.source" :label="t('funds.policy.source')" autocomplete="off" />
       <MonthField v-model="policy.since" :label="t('dues.since')" :from="1" :to="13" />
       <MoneyField
         v-for="[key, min, max] in AMOUNTS"
@@ -126,7 +126,7 @@ async function save(requestId: string) {
       :run="save"
       @close="rate = undefined"
     >
-      <TextField v-model="rate.currency" :label="t('dues.currency')" />
+      <TextField v-model="rate.currency" :label="t('dues.currency')" autocomplete="off" />
       <MonthField v-model="rate.month" :label="t('dues.months')" :from="-24" :to="1" />
       <MoneyField v-model="rate.millionths" :label="t('funds.policy.parity')" :places="6" />
     </FormSheet>

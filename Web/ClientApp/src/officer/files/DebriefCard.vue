@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import StepSheet from '@/officer/assessment/StepSheet.vue'
-import TextField from '@/officer/assessment/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { link, post } from '@/shared/api/http'
 import type { DebriefWords, SecretaryFile } from '@/shared/api/schema'
 
@@ -57,7 +57,14 @@ const save = (requestId: string) =>
       @close="editing = undefined"
       @changed="emit('changed')"
     >
-      <TextField v-model="editing.text" :label="$t(`files.debrief.${editing.part}`)" :rows="8" optional />
+      <TextField
+        v-model="editing.text"
+        :label="$t(`files.debrief.${editing.part}`)"
+        :rows="8"
+        optional
+        :most="500"
+        testid="step-text"
+      />
     </StepSheet>
   </section>
 </template>

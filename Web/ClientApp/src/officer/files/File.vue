@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import AuditLine from '@/officer/assessment/AuditLine.vue'
 import { factsOf, useView } from '@/officer/assessment/pages'
 import Reading from '@/officer/assessment/Reading.vue'
-import Tabs from '@/officer/assessment/Tabs.vue'
+import AssessmentTabs from '@/officer/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import Figure from '@/shared/pages/Figure.vue'
@@ -30,7 +30,7 @@ const choose = (event: Event) =>
 
 <template>
   <div class="page narrow stack">
-    <Tabs at="files" />
+    <AssessmentTabs at="files" />
     <h1>{{ data ? t('files.of', { name: data.name }) : t('assessment.tabs.files') }}</h1>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />
     <template v-if="data">

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { paged } from '@/officer/assessment/pages'
-import Tabs from '@/officer/assessment/Tabs.vue'
+import AssessmentTabs from '@/officer/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { useList } from '@/shared/pages/useList'
@@ -21,7 +21,7 @@ const list = useList(async (name, from) =>
     :search="$t('files.find')"
     :more="$t('act.more')"
   >
-    <template #above><Tabs at="files" /></template>
+    <template #above><AssessmentTabs at="files" /></template>
     <template #default="{ items }">
       <ul class="card list">
         <li v-for="it in items" :key="`${it.member}${it.node}${it.since}`">

@@ -8,7 +8,7 @@ import BigAmount from '@/member/dues/BigAmount.vue'
 import { useMoney } from '@/member/dues/money'
 import MoneyField from '@/member/dues/MoneyField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
-import TextField from '@/member/dues/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { accountsOf, FIELDS, isAdded, SOURCES, UNSIGNED, type Draft } from './entries'
 import EvidenceFields from './EvidenceFields.vue'
 import { useAccounts } from './useAccounts'
@@ -88,6 +88,7 @@ async function save(requestId: string) {
       v-if="has('memo')"
       v-model="form.memo"
       :label="form.kind === 'void' ? t('dues.reason') : t('funds.memo')"
+      autocomplete="off"
     />
     <template v-if="has('decision')">
       <EvidenceFields
@@ -96,7 +97,7 @@ async function save(requestId: string) {
         v-model:attachment="form.attachment"
         :node="node"
       />
-      <TextField v-model="form.document" :label="t('funds.document')" optional />
+      <TextField v-model="form.document" :label="t('funds.document')" optional autocomplete="off" />
     </template>
     <p v-if="!UNSIGNED.includes(form.kind)" class="small quiet">
       {{ form.kind === 'handover' ? t('funds.handoverLine') : t('funds.signLine') }}

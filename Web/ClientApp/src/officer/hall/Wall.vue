@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import SpeakerTime from '@/member/room/SpeakerTime.vue'
 import type { HallView } from '@/shared/api/schema'
 import Seats from '@/shared/components/Seats.vue'

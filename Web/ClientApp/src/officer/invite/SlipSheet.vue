@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import type { Invitee } from '@/shared/api/schema'
 import { useFormat } from '@/shared/format/useFormat'
 import './print.css'

@@ -9,7 +9,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import { randomId } from '@/shared/live/ids'
 import BulletinEditor from './BulletinEditor.vue'
 import BulletinFacts from './BulletinFacts.vue'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { useRecord } from './useRecords'
 
 /** A bulletin's own page: to read, to write while it is a draft, and to say whether one's name may stand in it. */

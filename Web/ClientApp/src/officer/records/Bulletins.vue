@@ -10,7 +10,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
 import PeriodField from './PeriodField.vue'
-import Tabs from './Tabs.vue'
+import RecordTabs from './RecordTabs.vue'
 import { periodOf } from './periods'
 import { useNode } from './useRecords'
 
@@ -42,7 +42,7 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
     :empty="t('records.bulletins.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><RecordTabs /></template>
     <template #filters>
       <form class="stack" @submit.prevent="submit" @input="renew">
         <PeriodField v-model="period" />

@@ -5,8 +5,8 @@ import { useFormat } from '@/shared/format/useFormat'
 import FigureList from './FigureList.vue'
 import Parts from './Parts.vue'
 import PeriodField from './PeriodField.vue'
-import Stale from './Stale.vue'
-import Tabs from './Tabs.vue'
+import Stale from '@/shared/pages/Stale.vue'
+import RecordTabs from './RecordTabs.vue'
 import { isStated } from './facts'
 import { periodOf } from './periods'
 import { useNode, useQuery, useRecord } from './useRecords'
@@ -28,7 +28,7 @@ const groups = computed(() => ({
 
 <template>
   <div class="page narrow stack">
-    <Tabs />
+    <RecordTabs />
     <h1>{{ t('records.tabs.figures') }}</h1>
     <PeriodField v-model="period" />
     <Parts

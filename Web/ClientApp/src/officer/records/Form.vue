@@ -8,7 +8,7 @@ import Adjustments from './Adjustments.vue'
 import FigureList from './FigureList.vue'
 import FormHead from './FormHead.vue'
 import Paging from './Paging.vue'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { useRecord } from './useRecords'
 
 /** A form as its issuer sees it: what the reports add up to, and the branches in tree order. */

@@ -8,7 +8,7 @@ import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
 import IssueSheet from './IssueSheet.vue'
-import Tabs from './Tabs.vue'
+import RecordTabs from './RecordTabs.vue'
 import { usePeriodName } from './usePeriodName'
 import { useNode } from './useRecords'
 
@@ -40,7 +40,7 @@ function stateOf(it: FormLine) {
     :empty="t('records.forms.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><RecordTabs /></template>
     <template #filters>
       <button
         v-if="mayIssue"

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import '@/member/minutes/print.css'
 import { get, link } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
-import Stale from './Stale.vue'
-import Tabs from './Tabs.vue'
+import Stale from '@/shared/pages/Stale.vue'
+import RecordTabs from './RecordTabs.vue'
 import { periodOf } from './periods'
 import { useLedgerParts } from './useLedgerParts'
 import { useNode, useQuery, useRecord } from './useRecords'
@@ -32,7 +32,7 @@ const print = () => window.print()
 
 <template>
   <div class="page narrow stack">
-    <Tabs />
+    <RecordTabs />
     <div class="row tools">
       <select v-model="year" class="input" :aria-label="t('records.ledger.year')">
         <option v-for="it in new Set([...years, year])" :key="it" :value="it">{{ it }}</option>

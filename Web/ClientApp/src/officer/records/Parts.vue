@@ -5,7 +5,7 @@ import { percent } from '@/shared/format/percent'
 import { useFormat } from '@/shared/format/useFormat'
 import Figure from '@/shared/pages/Figure.vue'
 import Paging from './Paging.vue'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { factsOf, isStated, partsOf } from './facts'
 import { useRecord } from './useRecords'
 

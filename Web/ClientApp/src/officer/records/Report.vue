@@ -8,7 +8,7 @@ import { useFormat } from '@/shared/format/useFormat'
 import Adjustments from './Adjustments.vue'
 import FigureList from './FigureList.vue'
 import FormHead from './FormHead.vue'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { useRecord } from './useRecords'
 
 /** One branch's report. Its figures are filled in and cannot be typed over. */

@@ -13,7 +13,7 @@ import { useNotice } from '@/shared/live/useNotice'
 import ListPage from '@/shared/pages/ListPage.vue'
 import { pageOf } from '@/shared/pages/offsets'
 import { useList } from '@/shared/pages/useList'
-import Tabs from './Tabs.vue'
+import RecordTabs from './RecordTabs.vue'
 import { useNode } from './useRecords'
 
 /** An organisation's results; those that wait for the secretary come first. */
@@ -44,7 +44,7 @@ const confirm = (id: string) =>
     :empty="t('records.results.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs /></template>
+    <template #above><RecordTabs /></template>
     <template #filters>
       <button type="button" class="button" @click="entering = true">{{ t('records.results.enter') }}</button>
       <RefusalNote :refusal="refusal" />

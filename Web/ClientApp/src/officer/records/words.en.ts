@@ -21,7 +21,6 @@ const words: typeof zh = {
     Q4: 'Q4 {year}',
   },
   asOf: 'As of {at}',
-  stillValid: 'Could not update. What you see was true on {at}',
   previous: 'Previous',
   next: 'Next',
   figures: {

@@ -13,7 +13,6 @@ export default {
     Q4: '{year}年第四季度',
   },
   asOf: '截至 {at}',
-  stillValid: '没能更新，下面是 {at} 的内容',
   previous: '上一页',
   next: '下一页',
   figures: {

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useOpenPage } from '@/activities/useOpenPage'
 import UnitSelect from '@/activities/UnitSelect.vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import Board from '@/services/rota/Board.vue'
 import { officers } from '@/services/rota/door'
 import { get } from '@/shared/api/http'

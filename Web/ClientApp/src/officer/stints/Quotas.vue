@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import Picker, { type Choice } from '@/activities/Picker.vue'
-import TextField from '@/activities/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { hoursOf } from '@/activities/volunteering/hours'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -92,7 +92,7 @@ async function save(requestId: string) {
         ><span>{{ t('volunteering.quota.hours', { year: data.year + 1 }) }}</span
         ><input v-model.number="form.hours" class="input" type="number" min="0.5" max="8" step="0.5" required
       /></label>
-      <TextField v-model="form.source" :label="t('volunteering.quota.source')" />
+      <TextField v-model="form.source" :label="t('volunteering.quota.source')" :most="60" />
     </FormSheet>
   </section>
 </template>

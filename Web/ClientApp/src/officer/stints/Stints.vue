@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import ReasonSheet, { type Reasoned } from '@/activities/ReasonSheet.vue'
-import Tabs from '@/activities/Tabs.vue'
+import ActivityTabs from '@/activities/ActivityTabs.vue'
 import StintLine from '@/activities/volunteering/StintLine.vue'
-import Pending from '@/member/training/Pending.vue'
-import { useAction } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { Stint } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -39,7 +39,7 @@ function refuse({ id, name, work }: Stint) {
   <div class="page with-side">
     <div class="stack">
       <h1>{{ t('volunteering.desk') }}</h1>
-      <Tabs />
+      <ActivityTabs />
       <Pending v-if="!data" :refusal="refusal" @retry="load" />
       <section v-else class="card stack">
         <h2>{{ t('volunteering.toConfirm') }}</h2>

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useView } from '@/officer/assessment/pages'
 import Reading from '@/officer/assessment/Reading.vue'
-import Tabs from '@/officer/assessment/Tabs.vue'
+import AssessmentTabs from '@/officer/assessment/AssessmentTabs.vue'
 import { get } from '@/shared/api/http'
 import type { TaskProgress } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
@@ -27,7 +27,7 @@ const isShort = computed(() => !!data.value && data.value.progress.base <= SHORT
 
 <template>
   <div class="page narrow stack">
-    <Tabs at="tasks" />
+    <AssessmentTabs at="tasks" />
     <h1>{{ data?.book.title ?? t('assessment.tabs.tasks') }}</h1>
     <Reading :refusal="refusal" :has="!!data" @retry="load" />
     <template v-if="data">

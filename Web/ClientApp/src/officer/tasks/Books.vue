@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { paged, postsOf, useReload } from '@/officer/assessment/pages'
 import StepSheet from '@/officer/assessment/StepSheet.vue'
-import Tabs from '@/officer/assessment/Tabs.vue'
+import AssessmentTabs from '@/officer/assessment/AssessmentTabs.vue'
 import { get, post } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import ListPage from '@/shared/pages/ListPage.vue'
@@ -37,7 +37,7 @@ async function open(requestId: string) {
     :empty="t('tasks.none')"
     :more="t('act.more')"
   >
-    <template #above><Tabs at="tasks" /></template>
+    <template #above><AssessmentTabs at="tasks" /></template>
     <template #default="{ items }">
       <ul class="card list">
         <li v-for="it in items" :key="it.id">

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import Pending from '@/member/training/Pending.vue'
-import { useResource } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 import Questions from '@/officer/study/Questions.vue'
 import { get, post } from '@/shared/api/http'
 import type { ClassPlan, QuizQuestion } from '@/shared/api/schema'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, onUnmounted, watch } from 'vue'
-import QrCode from '@/member/data/QrCode.vue'
-import Pending from '@/member/training/Pending.vue'
-import { useResource } from '@/member/training/requests'
+import QrCode from '@/shared/pages/QrCode.vue'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 import { get } from '@/shared/api/http'
 import Countdown from '@/shared/components/Countdown.vue'
 import { useFormat } from '@/shared/format/useFormat'

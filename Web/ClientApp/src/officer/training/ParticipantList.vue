@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import CertificateTag from '@/member/training/CertificateTag.vue'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { ClassDesk, Participant } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { useResource } from '@/member/training/requests'
+import { useResource } from '@/shared/pages/requests'
 import NumberFields from '@/member/votes/NumberFields.vue'
 import { MARKS, type Votes } from '@/member/votes/useVotes'
 import { get, post } from '@/shared/api/http'

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import Purpose from '@/member/data/Purpose.vue'
 import type { MemberLine } from '@/member/rights/api'
-import { useAction } from '@/member/training/requests'
+import { useAction } from '@/shared/pages/requests'
 import PersonPicker from '@/officer/offices/PersonPicker.vue'
 import { post } from '@/shared/api/http'
 import type { ExclusionGround, ExclusionState, NodeVotingView } from '@/shared/api/schema'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { useResource } from '@/member/training/requests'
+import { useResource } from '@/shared/pages/requests'
 import NodePicker from '@/officer/offices/NodePicker.vue'
 import { readSummonNodes } from '@/shared/api/gatherings'
 import { get, post } from '@/shared/api/http'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useResource } from '@/member/training/requests'
+import { useResource } from '@/shared/pages/requests'
 import { get, post } from '@/shared/api/http'
 import type { VoteMethod } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'

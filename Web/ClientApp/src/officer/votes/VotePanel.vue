@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { RoomView } from '@/member/room/useRoom'
-import { useResource } from '@/member/training/requests'
+import { useResource } from '@/shared/pages/requests'
 import EndedVote from '@/member/votes/EndedVote.vue'
 import VoteCard from '@/member/votes/VoteCard.vue'
 import { useVotes } from '@/member/votes/useVotes'

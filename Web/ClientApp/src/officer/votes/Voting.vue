@@ -2,7 +2,7 @@
 import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { readDeskNodes } from '@/member/rights/api'
-import { useResource } from '@/member/training/requests'
+import { useResource } from '@/shared/pages/requests'
 import NodePicker from '@/officer/offices/NodePicker.vue'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
 import { get } from '@/shared/api/http'

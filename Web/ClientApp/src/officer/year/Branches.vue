@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import type { BranchStanding } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import { useList } from '@/shared/pages/useList'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 
 /** The branches below, in the order of the tree. No column sorts. */
 const props = defineProps<{ node: string }>()
@@ -49,7 +49,7 @@ useNotice(['duties'], load)
     <Pending v-if="!items" :refusal="refusal" @retry="load" />
     <StateBlock v-else-if="!items.length" :text="t(help ? 'year.branches.noHelp' : 'year.branches.none')" />
     <template v-else>
-      <Stale :refusal="refusal" :as-of="asOf" />
+      <Stale look="line" :refusal="refusal" :as-of="asOf" />
       <table>
         <thead>
           <tr>

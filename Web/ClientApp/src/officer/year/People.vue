@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get, post } from '@/shared/api/http'
 import type { DutyPerson } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import type { UnseenMember } from '@/shared/api/schema'
 import StateBlock from '@/shared/components/StateBlock.vue'

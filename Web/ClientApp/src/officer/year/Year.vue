@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNodeNotices } from '@/shared/live/useNodeNotices'
@@ -13,7 +13,7 @@ import Branches from './Branches.vue'
 import Duties from './Duties.vue'
 import MissedSheet from './MissedSheet.vue'
 import PlanSheet from './PlanSheet.vue'
-import Stale from './Stale.vue'
+import Stale from '@/shared/pages/Stale.vue'
 import { pageOf } from './cells'
 
 /** 年度: a branch's duties by period; above the branches, the table of those below. */
@@ -99,7 +99,7 @@ useEvent('news', load)
           name
         }}</RouterLink>
       </nav>
-      <Stale :refusal="refusal" :as-of="data.asOf" />
+      <Stale look="line" :refusal="refusal" :as-of="data.asOf" />
       <div v-if="isBranch" class="card figures">
         <Figure :ratio="data.done" :as-of="data.asOf" />
         <Figure

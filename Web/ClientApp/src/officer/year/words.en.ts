@@ -5,7 +5,6 @@ export default {
   more: 'Related pages',
   back: 'Back to the year',
   earlier: 'Earlier this year',
-  stale: 'The figures shown are from {t}.',
   withheld: 'Name withheld',
   of: '{n} of {all}',
   lastDay: 'Last day',

@@ -5,7 +5,6 @@ export default {
   more: '相关页面',
   back: '回到年度',
   earlier: '今年此前',
-  stale: '页面上是 {t} 的数字。',
   withheld: '姓名不公开',
   of: '{n}/{all}',
   lastDay: '最后一天',

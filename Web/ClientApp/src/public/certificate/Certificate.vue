@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import CertificateTag from '@/member/training/CertificateTag.vue'
-import Pending from '@/member/training/Pending.vue'
-import { useResource } from '@/member/training/requests'
+import Pending from '@/shared/pages/Pending.vue'
+import { useResource } from '@/shared/pages/requests'
 import { get } from '@/shared/api/http'
 import { useFormat } from '@/shared/format/useFormat'
 import { useSession } from '@/shared/stores/session'

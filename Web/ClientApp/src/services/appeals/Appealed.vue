@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { get, post } from '@/shared/api/http'
 import type { CaseView } from '@/shared/api/schema'
@@ -59,8 +59,9 @@ async function send(requestId: string) {
       <TextField
         v-model="form.reason"
         :label="$t('appeals.why')"
-        :readers="$t('cases.readers.all')"
+        :hint="$t('cases.readers.all')"
         testid="order-reason"
+        :rows="3"
       />
     </FormSheet>
   </section>

@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import type { AppealableDecision } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useSubmit } from '@/shared/components/useSubmit'
@@ -34,7 +34,7 @@ if (!props.item.case && !props.item.readership) void preview()
     <template v-else>
       <details v-if="item.readership" class="fold">
         <summary>{{ $t('appeals.addGrounds') }}</summary>
-        <TextField v-model="text" :label="$t('appeals.grounds')" optional testid="appeal-text" />
+        <TextField v-model="text" :label="$t('appeals.grounds')" optional testid="appeal-text" :rows="3" />
       </details>
       <Readership v-if="readership" :node-name="readership.nodeName" :officers="readership.officers" />
       <RefusalNote :refusal="refusal ?? fault" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import type { DecidingBody, DecisionKind } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { useAppeal } from './useAppeal'
@@ -50,7 +50,7 @@ const { readership, fault, file } = useAppeal(() => ({
       <span>{{ $t('appeals.subject') }}</span>
       <input v-model="subject" class="input" maxlength="100" required data-testid="appeal-subject" />
     </label>
-    <TextField v-model="text" :label="$t('appeals.grounds')" testid="appeal-text" />
+    <TextField v-model="text" :label="$t('appeals.grounds')" testid="appeal-text" :rows="3" />
     <label class="field">
       <span>{{ $t('appeals.names') }}</span>
       <input v-model="typed.names" class="input" maxlength="200" data-testid="appeal-names" />

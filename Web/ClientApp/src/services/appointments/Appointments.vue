@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useOpenPage } from '@/activities/useOpenPage'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { get } from '@/shared/api/http'
 import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'

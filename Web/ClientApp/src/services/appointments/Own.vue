@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/activities/TextField.vue'
-import { useAction } from '@/member/training/requests'
+import TextField from '@/shared/pages/TextField.vue'
+import { useAction } from '@/shared/pages/requests'
 import { post } from '@/shared/api/http'
 import type { OwnAppointment } from '@/shared/api/schema'
 import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
@@ -67,7 +67,7 @@ const dispute = () =>
       :run="dispute"
       @close="disputing = false"
     >
-      <TextField v-model="reason" :label="t('appointments.disputeReason')" lines optional />
+      <TextField v-model="reason" :label="t('appointments.disputeReason')" :rows="2" optional />
     </ConfirmSheet>
   </section>
 </template>

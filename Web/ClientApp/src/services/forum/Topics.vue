@@ -2,7 +2,7 @@
 import { ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { useOpenPage } from '@/activities/useOpenPage'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import type { TopicPlace } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'

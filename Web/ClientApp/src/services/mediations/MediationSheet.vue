@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
 import { ALL } from '@/member/cases/api'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import type { CaseView, MediationStep, MediationView, TakeMediationStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -66,8 +66,9 @@ async function send(requestId: string) {
       v-model="form.text"
       :label="$t(`mediations.texts.${step === 'end' && !view.side ? 'reason' : step}`)"
       :optional="step === 'end' && !!view.side"
-      :readers="readers(view, form.side)"
+      :hint="readers(view, form.side)"
       testid="mediation-step-text"
+      :rows="3"
     />
     <fieldset v-for="(it, at) in form.dates" :key="at" class="stack">
       <label class="field">

@@ -3,7 +3,7 @@ import { computed, reactive, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import Either from '@/shared/pages/Either.vue'
@@ -93,8 +93,9 @@ async function send(requestId: string) {
     <TextField
       v-model="form.text"
       :label="$t('mediations.text')"
-      :readers="$t(form.own === 'neither' ? 'cases.readers.desk' : 'cases.readers.own')"
+      :hint="$t(form.own === 'neither' ? 'cases.readers.desk' : 'cases.readers.own')"
       testid="mediation-text"
+      :rows="3"
     />
     <label class="field">
       <span>{{ $t('mediations.body') }}</span>

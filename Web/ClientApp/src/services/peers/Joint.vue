@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import AccordText from '@/member/cases/AccordText.vue'
 import OwnSteps from '@/member/cases/OwnSteps.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import type { CaseView, JointStep } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -52,8 +52,9 @@ const press = (step: JointStep, requestId: string) =>
       <TextField
         v-model="text"
         :label="$t('peers.outcome')"
-        :readers="$t('cases.readers.two')"
+        :hint="$t('cases.readers.two')"
         testid="joint-text"
+        :rows="3"
       />
     </FormSheet>
   </section>

@@ -2,7 +2,7 @@
 import { reactive, ref, shallowRef } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { get, post } from '@/shared/api/http'
 import type { Peer, PeersView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -95,8 +95,9 @@ async function ask(requestId: string) {
           v-model="form.text"
           :label="$t('peers.text')"
           optional
-          :readers="$t('cases.readers.two')"
+          :hint="$t('cases.readers.two')"
           testid="peer-text"
+          :rows="3"
         />
       </FormSheet>
     </template>

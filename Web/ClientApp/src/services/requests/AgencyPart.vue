@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { post } from '@/shared/api/http'
 import type { AgencyPart, PartAnswer } from '@/shared/api/schema'
@@ -81,8 +81,9 @@ const press = (answer: PartAnswer) => (answer === 'yes' ? submit() : (form.value
       <TextField
         v-model="form.text"
         :label="t(form.answer ? `requests.say.${form.answer}` : 'cases.texts.write')"
-        :readers="t(form.answer ? 'requests.notAgencies' : 'cases.readers.own')"
+        :hint="t(form.answer ? 'requests.notAgencies' : 'cases.readers.own')"
         testid="part-text"
+        :rows="3"
       />
     </FormSheet>
   </section>

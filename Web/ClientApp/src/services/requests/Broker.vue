@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { BrokerView, CasePartyView, CaseView } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -91,8 +91,9 @@ async function drop(requestId: string) {
       <TextField
         v-model="dropping.reason"
         :label="$t('requests.broker.why')"
-        :readers="$t('requests.notAgencies')"
+        :hint="$t('requests.notAgencies')"
         testid="drop-reason"
+        :rows="3"
       />
     </FormSheet>
   </section>

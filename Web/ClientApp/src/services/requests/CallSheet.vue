@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { AgencyContact, CasePartyView, PartAnswer } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -48,8 +48,9 @@ async function send(requestId: string) {
       v-model="text"
       :label="$t(`requests.say.${answer}`)"
       :optional="answer === 'yes'"
-      :readers="$t('requests.notAgencies')"
+      :hint="$t('requests.notAgencies')"
       testid="call-text"
+      :rows="3"
     />
     <label class="field">
       <span>{{ $t('requests.call.who') }}</span>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import QrCode from '@/member/data/QrCode.vue'
+import QrCode from '@/shared/pages/QrCode.vue'
 import Sheet from '@/shared/components/Sheet.vue'
 
 /** What a visitor takes home. The hub keeps only a hash of the code, so it is shown this once. */

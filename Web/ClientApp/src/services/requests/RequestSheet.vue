@@ -3,7 +3,7 @@ import { computed, onMounted, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { casePath } from '@/member/cases/api'
 import Readership from '@/member/cases/Readership.vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { useCaseWords } from '@/member/cases/useCaseWords'
 import { useReadership } from '@/member/cases/useReadership'
 import { newReceipt } from '@/member/rights/api'
@@ -99,8 +99,9 @@ async function send(requestId: string) {
     <TextField
       v-model="text"
       :label="t('requests.text')"
-      :readers="t(unit ? 'cases.readers.all' : 'requests.passedOn')"
+      :hint="t(unit ? 'cases.readers.all' : 'requests.passedOn')"
       testid="request-text"
+      :rows="3"
     />
     <label v-if="!unit" class="row tick">
       <input v-model="named" type="checkbox" data-testid="request-named" />

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import TextField from '@/member/cases/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import { post } from '@/shared/api/http'
 import type { BrokerView, CaseView } from '@/shared/api/schema'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
@@ -52,8 +52,9 @@ const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
     <TextField
       v-model="text"
       :label="t('requests.broker.text')"
-      :readers="t('requests.broker.readers')"
+      :hint="t('requests.broker.readers')"
       testid="parts-text"
+      :rows="3"
     />
     <RefusalNote :refusal="refusal" />
     <button

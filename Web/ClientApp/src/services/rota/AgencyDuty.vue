@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useRoute } from 'vue-router'
-import Pending from '@/member/training/Pending.vue'
+import Pending from '@/shared/pages/Pending.vue'
 import { post } from '@/shared/api/http'
 import { usePolledByCode } from '@/shared/pages/usePolled'
 import Board from './Board.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import Hours from '@/activities/Hours.vue'
-import TextField from '@/activities/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import type { DutyHours } from '@/shared/api/schema'
 
 const hours = defineModel<DutyHours>({ required: true })
@@ -12,5 +12,5 @@ const hours = defineModel<DutyHours>({ required: true })
     ><span>{{ $t('rota.slotMinutes') }}</span
     ><input v-model.number="hours.slotMinutes" class="input" type="number" min="5" max="240" required
   /></label>
-  <TextField v-model="hours.place" :label="$t('rota.place')" testid="duty-place" />
+  <TextField v-model="hours.place" :label="$t('rota.place')" testid="duty-place" :most="60" />
 </template>

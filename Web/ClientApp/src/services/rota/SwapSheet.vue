@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import TextField from '@/activities/TextField.vue'
+import TextField from '@/shared/pages/TextField.vue'
 import UnitSelect from '@/activities/UnitSelect.vue'
 import type { BoardDay } from '@/shared/api/schema'
 import FormSheet from '@/shared/components/FormSheet.vue'
@@ -35,6 +35,11 @@ async function send(requestId: string) {
       :label="t('rota.swapWith')"
       :units="others.map((it) => ({ id: it.id, name: nameOf(it) }))"
     />
-    <TextField v-if="door === officers" v-model="who" :label="t('rota.who', { name: own.agencyName })" />
+    <TextField
+      v-if="door === officers"
+      v-model="who"
+      :label="t('rota.who', { name: own.agencyName })"
+      :most="60"
+    />
   </FormSheet>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useFormat } from '@/shared/format/useFormat'
+import Tabs from '@/shared/pages/Tabs.vue'
 import { useSession } from '@/shared/stores/session'
 import { useNode } from './useRecords'
 
@@ -9,18 +10,14 @@ const { t } = useFormat()
 const session = useSession()
 const node = useNode()
 const posts = computed(() => new Map(session.offices.map((it) => [it.node, it.nodeName])))
+const TABS = ['ledger', 'forms', 'bulletins', 'results', 'figures']
+const tabs = computed(() =>
+  TABS.map((tab) => ({ path: `/org/${tab}`, label: t(`records.tabs.${tab}`), testid: `records-${tab}` })),
+)
 </script>
 
 <template>
-  <nav class="row" :aria-label="t('records.title')">
-    <RouterLink
-      v-for="it in ['ledger', 'forms', 'bulletins', 'results', 'figures']"
-      :key="it"
-      :to="{ path: `/org/${it}`, query: { node } }"
-      :data-testid="`records-${it}`"
-      >{{ t(`records.tabs.${it}`) }}</RouterLink
-    >
-  </nav>
+  <Tabs look="underlined" :label="t('records.title')" :tabs="tabs" :query="{ node }" />
   <label v-if="posts.size > 1 && posts.has(node)" class="field">
     <span>{{ t('records.node') }}</span>
     <select v-model="node" class="input">
@@ -28,24 +25,3 @@ const posts = computed(() => new Map(session.offices.map((it) => [it.node, it.no
     </select>
   </label>
 </template>
-
-<style scoped>
-nav {
-  flex-wrap: wrap;
-  gap: 0 16px;
-  border-bottom: 1px solid var(--line);
-}
-a {
-  display: grid;
-  place-content: center;
-  min-width: 2.75rem;
-  min-height: 2.75rem;
-  color: var(--ink-2);
-  text-decoration: none;
-}
-a[aria-current] {
-  color: var(--ink);
-  font-weight: 600;
-  box-shadow: inset 0 -2px var(--ink);
-}
-</style>
