@@ -6,7 +6,7 @@ export default [
     name: 'find',
     component: () => import('./Find.vue'),
     meta: {
-      link: { order: 40, zh: '找组织', en: 'Find an organisation', under: 'branch' },
+      link: { order: 39, zh: '找组织', en: 'Find an organisation', under: 'branch' },
       words: ['declare'],
     },
   },

@@ -5,6 +5,6 @@ export default [
     path: '/me/reading',
     name: 'reading',
     component: () => import('./Reading.vue'),
-    meta: { link: { order: 21, zh: '我的阅读时间', en: 'My reading time' } },
+    meta: { link: { order: 22, zh: '我的阅读时间', en: 'My reading time' } },
   },
 ] satisfies RouteRecordRaw[]

@@ -5,7 +5,7 @@ export default [
     path: '/transfer',
     name: 'transfers',
     component: () => import('./Own.vue'),
-    meta: { link: { order: 20, zh: '转接组织关系', en: 'Transfer my membership' } },
+    meta: { link: { order: 21, zh: '转接组织关系', en: 'Transfer my membership' } },
   },
   { path: '/transfer/new', name: 'transfer-new', component: () => import('./Start.vue') },
   {

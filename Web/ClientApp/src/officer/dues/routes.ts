@@ -9,7 +9,7 @@ export default [
       officer: true,
       posts: ['finance'],
       tile: {
-        order: 56,
+        order: 55,
         zh: ['党费', '待办、现金、基数和欠交'],
         en: ['Dues', 'Worklist, cash, bases and arrears'],
       },
@@ -22,7 +22,7 @@ export default [
       words: ['funds'],
       officer: true,
       tile: {
-        order: 58,
+        order: 59,
         root: true,
         zh: ['党费规定', '标准、上缴比例和汇率'],
         en: ['Dues policy', 'Amounts, remittance and exchange rates'],

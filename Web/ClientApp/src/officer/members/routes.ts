@@ -23,7 +23,7 @@ export default [
       words: ['offices', 'development'],
       officer: true,
       tile: {
-        order: 55,
+        order: 54,
         zh: ['政治生日', '本月是谁的入党纪念日'],
         en: ['Party birthdays', 'Who joined the Party in this month, and how many years ago'],
       },

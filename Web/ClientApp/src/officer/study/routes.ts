@@ -9,7 +9,7 @@ export default [
     meta: {
       posts: ['publicist'],
       tile: {
-        order: 25,
+        order: 26,
         zh: ['内容台', '编写、审核和发布每周学习'],
         en: ['Content desk', 'Write, review and release the weekly reading'],
       },

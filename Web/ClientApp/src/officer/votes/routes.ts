@@ -23,7 +23,7 @@ export default [
       words: ['offices'],
       officer: true,
       tile: {
-        order: 57,
+        order: 58,
         zh: ['事后录入', '补录线下召开的会议和表决'],
         en: ['Enter a past meeting', 'Attendance and votes of a meeting held on paper'],
       },
