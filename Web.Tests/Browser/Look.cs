@@ -62,8 +62,8 @@ internal static partial class Look
     /// <summary>A key where its words should stand: it begins with the name of a feature's folder, or with a group of the common words.</summary>
     private static readonly Regex MissingWord = new($@"(?<![\w-])({string.Join('|', Groups())})\.[a-z][A-Za-z.]+\b");
 
-    private static IEnumerable<string> Groups() => new[] { "activities", "member", "officer", "public" }
-        .SelectMany(static audience => Directory.GetDirectories(Path.Combine(Repository.Root(), "Web", "ClientApp", "src", audience)))
+    private static IEnumerable<string> Groups() => new[] { "later", "member", "officer", "public" }
+        .SelectMany(static audience => Directory.GetDirectories(Path.Combine(Repository.Root(), "Web", "ClientApp", "src", audience), "*", SearchOption.AllDirectories))
         .Select(static folder => Regex.Replace(Path.GetFileName(folder), "-(.)", static letter => letter.Groups[1].Value.ToUpperInvariant()))
         .Concat(["nav", "act", "live", "common", "terms"]);
 

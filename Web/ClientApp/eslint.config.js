@@ -37,7 +37,7 @@ export default ts.config(
   },
   {
     // The folder says who downloads a file: members never load what is the officers'.
-    files: ['src/{public,member,services,shared}/**/*.{ts,vue}'],
+    files: ['src/{public,member,later,shared}/**/*.{ts,vue}'],
     ignores: ['src/shared/api/wire/*.ts'],
     rules: {
       'no-restricted-imports': [

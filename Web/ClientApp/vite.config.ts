@@ -8,7 +8,7 @@ import { defineConfig } from 'vitest/config'
 /** What only officers and operators load: these chunks carry a prefix, by which the service worker leaves them out. */
 const OFFICERS = /\/src\/(officer|admin)\/|node_modules\/(echarts|zrender)\//
 /** Members' pages that come when somebody goes there, and are of no use without the network. The worker leaves them out too. */
-const LATER = /\/src\/(activities|services)\//
+const LATER = /\/src\/later\//
 const prefixOf = (files: string[]) =>
   files.some((it) => OFFICERS.test(it)) ? 'officer-' : files.some((it) => LATER.test(it)) ? 'later-' : ''
 
@@ -116,7 +116,7 @@ export default defineConfig({
             { name: 'early', test: /\/src\/early\.ts|vite\/preload-helper/ },
             { name: 'shell', tags: ['$initial'] },
             { name: 'common', test: /\/src\/shared\/(?!pages\/|.*\.(zh|en)\.ts)/ },
-            { name: 'room', test: /\/src\/member\/room\/Room\.vue/ },
+            { name: 'room', test: /\/src\/member\/gatherings\/room\/Room\.vue/ },
             { name: 'cards', test: /\/src\/member\/(now\/cards\.ts|dues\/DuesCard\.vue)/ },
           ],
         },

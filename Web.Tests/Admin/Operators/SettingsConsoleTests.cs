@@ -167,7 +167,7 @@ public sealed class SettingsConsoleTests(HubServer hub)
     {
         var server = new ServerSettings();
         Silo.Commands.RunCommand.Create(server);
-        var words = File.ReadAllText(Path.Combine(Repository.Root(), "Web", "ClientApp", "src", "admin", "settings", "words.zh.ts")).Replace("'", "", StringComparison.Ordinal);
+        var words = File.ReadAllText(Path.Combine(Repository.Root(), "Web", "ClientApp", "src", "admin", "admin", "settings", "words.zh.ts")).Replace("'", "", StringComparison.Ordinal);
         Assert.Equal([], SettingKeys.Sections.SelectMany(static section => section.Settings).Concat(server.Options)
             .Select(static setting => setting.Key.Replace(":#", "", StringComparison.Ordinal)).Concat(SettingKeys.Sections.Select(static section => section.Name))
             .Where(key => !words.Contains($"\n    {key}:", StringComparison.Ordinal)));

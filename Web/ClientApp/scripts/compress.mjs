@@ -15,9 +15,9 @@ const COMPRESS_FROM = 200
 const ROOT = fileURLToPath(new URL('../../wwwroot/', import.meta.url))
 /** By source, or by the name of a group in `vite.config.ts`. Today is part of the start page. */
 const SCREENS = [
-    'src/public/sign-in/SignIn.vue',
+    'src/public/organisation/sign-in/SignIn.vue',
     'room',
-    'src/member/points/Points.vue',
+    'src/member/organisation/points/Points.vue',
     'src/member/me/Me.vue',
 ]
 

@@ -19,11 +19,11 @@ const room = location.pathname.startsWith('/room/')
 
 async function connect(): Promise<unknown> {
   const me = await getAhead('/api/me').catch((error: RefusedError) => error)
-  if (me instanceof Error) return me.status === 401 && import('@/public/sign-in/SignIn.vue')
+  if (me instanceof Error) return me.status === 401 && import('@/public/organisation/sign-in/SignIn.vue')
   if (me.mustChange || !(today || room)) return
   openAhead()
   if (!localStorage.getItem(pointsKey(me.member))) void getAhead('/api/me/own')
-  return room && import('@/member/room/Room.vue')
+  return room && import('@/member/gatherings/room/Room.vue')
 }
 
 async function glance(): Promise<void> {

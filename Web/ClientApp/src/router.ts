@@ -1,5 +1,5 @@
 import { createRouter, createWebHistory, type RouteRecordRaw } from 'vue-router'
-import { ownPath } from '@/public/sign-in/ownPath'
+import { ownPath } from '@/public/organisation/sign-in/ownPath'
 import { readAhead } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import { useWords } from '@/shared/i18n'
@@ -16,7 +16,10 @@ export const router = createRouter({
   history: createWebHistory(),
   routes: [
     ...routesOf(
-      import.meta.glob<RouteRecordRaw[]>('./{public,member}/*/routes.ts', { eager: true, import: 'default' }),
+      import.meta.glob<RouteRecordRaw[]>('./{public,member}/**/routes.ts', {
+        eager: true,
+        import: 'default',
+      }),
     ),
     { path: '/:rest(.*)*', name: REST, component: Loading },
   ],
@@ -28,27 +31,24 @@ export const router = createRouter({
 })
 
 /** Members' pages that come when somebody goes there, by the first word of their paths. */
-const later = new Map([
-  ['activities', () => import('./activities')],
-  ['services', () => import('./services')],
-])
+const later = new Set(['activities', 'services'])
 
-async function addPages(area: string) {
-  for (const route of (await later.get(area)?.())?.routes ?? []) router.addRoute(route)
-  later.delete(area)
+async function addLaterPages() {
+  const { routes } = await import('./later')
+  if (later.size) for (const route of routes) router.addRoute(route)
+  later.clear()
 }
 
 router.beforeEach(async (to) => {
-  const area = to.path.split('/')[1]!
-  if (to.name === REST && later.has(area)) {
-    await addPages(area)
+  if (to.name === REST && later.has(to.path.split('/')[1]!)) {
+    await addLaterPages()
     return to.fullPath
   }
   if (to.name === REST) {
     const [{ routes }, { admin }] = await Promise.all([
       import('./officer'),
       import('./admin'),
-      ...[...later.keys()].map(addPages),
+      addLaterPages(),
     ])
     router.removeRoute(REST)
     for (const route of [...routes, admin]) router.addRoute(route)

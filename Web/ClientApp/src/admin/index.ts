@@ -11,15 +11,15 @@ declare module 'vue-router' {
 }
 
 const pages = routesOf(
-  import.meta.glob<RouteRecordRaw[]>('./*/routes.ts', { eager: true, import: 'default' }),
+  import.meta.glob<RouteRecordRaw[]>('./**/routes.ts', { eager: true, import: 'default' }),
 )
 for (const page of pages) page.meta!.words = [...page.meta!.words!, 'operators']
-addWords(import.meta.glob('./*/words.*.ts', { import: 'default' }))
+addWords(import.meta.glob('./**/words.*.ts', { import: 'default' }))
 
 /** 系统管理. Operators are no members: the frame asks for their own sign-in before it shows a page. */
 export const admin: RouteRecordRaw = {
   path: '/admin',
-  component: () => import('./operators/Frame.vue'),
+  component: () => import('./admin/operators/Frame.vue'),
   children: pages,
   meta: { open: true, bare: true, split: true },
 }

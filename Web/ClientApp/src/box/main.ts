@@ -3,7 +3,7 @@ import { createApp } from 'vue'
 import { sayFaults } from '@/shared/components/faults'
 import '@/shared/styles/tokens.css'
 import '@/shared/styles/base.css'
-import Box from './Box.vue'
+import Box from './cases/Box.vue'
 
 // Going back must not bring up what the last person had open.
 addEventListener('pageshow', (event) => event.persisted && location.reload())

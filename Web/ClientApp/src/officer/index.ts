@@ -4,6 +4,6 @@ import { routesOf } from '@/shared/routes'
 
 /** The officers' pages, loaded at the first address that no member's page has. */
 export const routes = routesOf(
-  import.meta.glob<RouteRecordRaw[]>('./*/routes.ts', { eager: true, import: 'default' }),
+  import.meta.glob<RouteRecordRaw[]>('./**/routes.ts', { eager: true, import: 'default' }),
 )
-addWords(import.meta.glob('./*/words.*.ts', { import: 'default' }))
+addWords(import.meta.glob('./**/words.*.ts', { import: 'default' }))

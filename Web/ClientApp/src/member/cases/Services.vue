@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { routes } from '@/services'
+import { routes } from '@/later'
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'

@@ -1,10 +1,10 @@
 import type { Component } from 'vue'
-import '@/services'
+import '@/later'
 import type { CaseKind, CaseSummary, CaseView } from '@/shared/api/schema'
 import { useWords } from '@/shared/i18n'
 
 /**
- * What a kind of case adds to the pages of cases: the default export of `services/FOLDER/kind.ts`. Its words are looked for
+ * What a kind of case adds to the pages of cases: the default export of a `kind.ts` below `later/`. Its words are looked for
  * in that folder's: `outcomes.*` of an answer, `parts.*` for what a part came to, and `steps.*` for steps of its own.
  */
 export interface Kind {
@@ -18,7 +18,7 @@ export interface Kind {
 }
 
 const kinds = Object.entries(
-  import.meta.glob<Kind>('/src/services/*/kind.ts', { eager: true, import: 'default' }),
+  import.meta.glob<Kind>('/src/later/**/kind.ts', { eager: true, import: 'default' }),
 ).map(([path, kind]) => ({ ...kind, folder: path.split('/').at(-2)! }))
 
 export const kindOf = (kind: CaseKind) => kinds.find((it) => it.kind === kind)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { reactive } from 'vue'
-import Purpose from '@/member/data/Purpose.vue'
+import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { monthFromNow, useMoney } from './money'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import Purpose from '@/member/data/Purpose.vue'
+import Purpose from '@/member/registry/data/Purpose.vue'
 import { post } from '@/shared/api/http'
 import FormSheet from '@/shared/components/FormSheet.vue'
 import { monthFromNow, useMoney, yuan } from './money'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { get, post } from '@/shared/api/http'
 import type { GiveReason } from '@/shared/api/schema'
-import VoteResult from '@/member/votes/VoteResult.vue'
+import VoteResult from '@/member/gatherings/votes/VoteResult.vue'
 import AskButton from './AskButton.vue'
 import ElectionDesk from './ElectionDesk.vue'
 import SubjectPage from './SubjectPage.vue'

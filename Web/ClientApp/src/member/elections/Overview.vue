@@ -2,8 +2,8 @@
 import { get } from '@/shared/api/http'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
-import EvaluationsCard from '@/member/evaluations/EvaluationsCard.vue'
-import PostsCard from '@/member/posts/PostsCard.vue'
+import EvaluationsCard from '@/member/elections/evaluations/EvaluationsCard.vue'
+import PostsCard from '@/member/elections/posts/PostsCard.vue'
 import ElectionsCard from './ElectionsCard.vue'
 import { useWatched } from './useWatched'
 

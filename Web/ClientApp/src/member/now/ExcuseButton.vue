@@ -7,7 +7,7 @@ import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
 import RefusalNote from '@/shared/components/RefusalNote.vue'
 import { useFormat } from '@/shared/format/useFormat'
 
-const Purpose = defineAsyncComponent(() => import('@/member/data/Purpose.vue'))
+const Purpose = defineAsyncComponent(() => import('@/member/registry/data/Purpose.vue'))
 
 /** Says, with the reason, that one cannot come, and takes it back. */
 const props = defineProps<{ brief: Brief }>()

@@ -34,7 +34,7 @@ const TodayChat = defineAsyncComponent({
 })
 // The worker keeps no officers' pages, so without the network there is no block.
 const FirstDay = defineAsyncComponent(() =>
-  import('@/officer/invite/today').then((it) => it.firstDay()).catch(() => () => null),
+  import('@/officer/organisation/invite/today').then((it) => it.firstDay()).catch(() => () => null),
 )
 const MOST_RECENT = 3
 const { t, term, day, clock } = useFormat()

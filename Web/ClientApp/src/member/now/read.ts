@@ -17,6 +17,6 @@ export function readToday(): Promise<TodayView> {
 /** Where a gathering runs, its room loads while Today is read. */
 export function prepareToday(): void {
   readToday()
-    .then(({ now }) => now.live[0] && import('@/member/room/Room.vue'))
+    .then(({ now }) => now.live[0] && import('@/member/gatherings/room/Room.vue'))
     .catch(() => undefined)
 }

@@ -9,14 +9,14 @@ import { useSubmit } from '@/shared/components/useSubmit'
 import { useFormat } from '@/shared/format/useFormat'
 import { isTopic } from '@/shared/live/ids'
 import { TEXT_MOST } from '@/member/cases/api'
-import { canRecord } from '@/member/room/recorder'
-import { useDraft } from '@/member/room/useDraft'
+import { canRecord } from '@/member/gatherings/room/recorder'
+import { useDraft } from '@/member/gatherings/room/useDraft'
 import type { Thread } from './useReflections'
 
 /** Writes or speaks below an item, or answers somebody. What was typed stays until it is stored, on each device. */
 const props = defineProps<{ thread: Thread; label: string; to?: ReflectionView }>()
 const emit = defineEmits<{ done: [] }>()
-const RecordSheet = defineAsyncComponent(() => import('@/member/room/RecordSheet.vue'))
+const RecordSheet = defineAsyncComponent(() => import('@/member/gatherings/room/RecordSheet.vue'))
 const { t } = useFormat()
 const text = ref('')
 const recording = ref(false)

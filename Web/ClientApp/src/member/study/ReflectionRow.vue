@@ -7,12 +7,12 @@ import { handOn } from '@/shared/components/handOn'
 import { useFormat } from '@/shared/format/useFormat'
 import { isTopic } from '@/shared/live/ids'
 import { useSession } from '@/shared/stores/session'
-import { LinkedText } from '@/member/room/LinkedText'
+import { LinkedText } from '@/member/gatherings/room/LinkedText'
 import ReflectionForm from './ReflectionForm.vue'
 import { whyOf, type Thread } from './useReflections'
 
 /** One reflection: who, when, what; below it what one may do about it. */
-const ClipPlayer = defineAsyncComponent(() => import('@/member/room/ClipPlayer.vue'))
+const ClipPlayer = defineAsyncComponent(() => import('@/member/gatherings/room/ClipPlayer.vue'))
 const DEEPEST = 4
 const props = defineProps<{ thread: Thread; it: ReflectionView; depth: number }>()
 const { t, dayClock } = useFormat()

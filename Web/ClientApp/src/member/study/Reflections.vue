@@ -12,7 +12,7 @@ import { useReflections, whyOf } from './useReflections'
 
 /** What members think of an item: the newest first, and what comes meanwhile only when they ask for it. */
 const props = defineProps<{ id: string; column: StudyColumn; at?: string }>()
-const Flags = defineAsyncComponent(() => import('@/officer/console/Flags.vue'))
+const Flags = defineAsyncComponent(() => import('@/officer/gatherings/console/Flags.vue'))
 const { t } = useFormat()
 const top = ref<HTMLElement>()
 const root = Number(useRoute().query.thread) || undefined

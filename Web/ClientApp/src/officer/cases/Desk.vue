@@ -11,8 +11,8 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { useFormat } from '@/shared/format/useFormat'
 import { useNotice } from '@/shared/live/useNotice'
 import Either from '@/shared/pages/Either.vue'
-import AgencyClocks from '../agencies/AgencyClocks.vue'
-import Pools from '../agencies/Pools.vue'
+import AgencyClocks from '@/officer/services/agencies/AgencyClocks.vue'
+import Pools from '@/officer/services/agencies/Pools.vue'
 
 /** One list of all kinds, the earliest deadline first, and beside it the case that is chosen. */
 defineProps<{ id?: string }>()

@@ -2,7 +2,7 @@
 import { computed, reactive, watch } from 'vue'
 import type { AccountRule } from '@/shared/api/schema'
 import { useMoney } from '@/member/dues/money'
-import { accountsOf, ADDED_INCOMES, ADDED_USES, isAdded } from '@/officer/funds/entries'
+import { accountsOf, ADDED_INCOMES, ADDED_USES, isAdded } from '@/officer/dues/funds/entries'
 
 /** The chart of accounts in a new policy. The model holds only what differs from the standard chart. */
 const rules = defineModel<AccountRule[]>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { MoneyDesk } from '@/shared/api/schema'
-import DeskFrame from '@/officer/funds/DeskFrame.vue'
+import DeskFrame from '@/officer/dues/funds/DeskFrame.vue'
 import ImportBases from './ImportBases.vue'
 import Payers from './Payers.vue'
 import Sums from './Sums.vue'

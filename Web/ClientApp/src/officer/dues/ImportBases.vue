@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useMoney } from '@/member/dues/money'
-import TableImport from '@/member/tables/TableImport.vue'
-import { useTable } from '@/member/tables/useTable'
+import TableImport from '@/member/core/tables/TableImport.vue'
+import { useTable } from '@/member/core/tables/useTable'
 import { link, post } from '@/shared/api/http'
 
 /** Bases from a payroll or a statement of dues. */

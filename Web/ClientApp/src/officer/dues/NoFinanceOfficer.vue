@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { readOffices } from '@/member/rights/api'
+import { readOffices } from '@/member/organisation/rights/api'
 import { useLoaded } from '@/shared/pages/useLoaded'
 
 /** The first step towards dues in a new hub: only a finance officer sets the bases. */

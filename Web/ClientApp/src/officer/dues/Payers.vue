@@ -9,7 +9,7 @@ import MonthField from '@/member/dues/MonthField.vue'
 import SelectField from '@/member/dues/SelectField.vue'
 import TextField from '@/shared/pages/TextField.vue'
 import ConcernRow from '@/member/now/ConcernRow.vue'
-import Paged from '@/officer/funds/Paged.vue'
+import Paged from '@/officer/dues/funds/Paged.vue'
 import PayerSheet from './PayerSheet.vue'
 
 /** Names without amounts. Opening one is a look, which the member is notified of. */

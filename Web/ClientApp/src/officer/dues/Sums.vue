@@ -6,7 +6,7 @@ import Loaded from '@/member/dues/Loaded.vue'
 import { figure, monthFromNow } from '@/member/dues/money'
 import MonthField from '@/member/dues/MonthField.vue'
 import { useFigures } from '@/member/dues/useFigures'
-import FigureTable from '@/officer/funds/FigureTable.vue'
+import FigureTable from '@/officer/dues/funds/FigureTable.vue'
 
 const props = defineProps<{ id: string }>()
 const month = ref(monthFromNow())

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import Overview from '@/member/elections/Overview.vue'
-import NodePicker from '@/officer/offices/NodePicker.vue'
-import { useDeskNode } from '@/officer/offices/useDeskNode'
+import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
+import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
 import Loading from '@/shared/components/Loading.vue'
 import StateBlock from '@/shared/components/StateBlock.vue'
 

@@ -1,7 +1,7 @@
 import common from './common.en'
 import { keyOf } from './keyOf'
 
-const features = import.meta.glob<Record<string, unknown>>('/src/*/*/first.en.ts', {
+const features = import.meta.glob<Record<string, unknown>>('/src/{public,member}/**/first.en.ts', {
   eager: true,
   import: 'default',
 })

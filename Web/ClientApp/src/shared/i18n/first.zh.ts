@@ -1,7 +1,7 @@
 import common from './common.zh'
 import { keyOf } from './keyOf'
 
-const features = import.meta.glob<Record<string, unknown>>('/src/*/*/first.zh.ts', {
+const features = import.meta.glob<Record<string, unknown>>('/src/{public,member}/**/first.zh.ts', {
   eager: true,
   import: 'default',
 })

@@ -1,0 +1,96 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, useId } from 'vue'
+import { canPush, subscribe } from '@/member/notifications/notices/push'
+import { get, post } from '@/shared/api/http'
+import type { ChannelFigures, Trial } from '@/shared/api/schema'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import { useI18n } from '@/shared/i18n'
+
+/** How one channel does, and a message to oneself to see it. The address is kept for alarms. */
+const props = defineProps<{ figures: ChannelFigures; address: string }>()
+const emit = defineEmits<{ change: [] }>()
+const { t, count, dayClock } = useFormat()
+const { te } = useI18n()
+const field = useId()
+const channel = computed(() => props.figures.channel)
+const typed = ref(props.address)
+const removes = computed(() => props.address !== '' && typed.value === '')
+const trial = shallowRef<Trial>()
+const { busy, refusal, submit } = useSubmit(async () => {
+  trial.value = undefined
+  if (channel.value === 'webPush') return tryHere()
+  if (typed.value !== props.address)
+    await post('/api/admin/channels/address', { channel: channel.value, address: typed.value })
+  if (typed.value) trial.value = await post('/api/admin/channels/try', { channel: channel.value })
+  emit('change')
+})
+const declined = ref(false)
+async function tryHere() {
+  const browser = canPush() && (await subscribe(() => get('/api/admin/channels/push')).catch(() => undefined))
+  declined.value = !browser
+  if (browser) trial.value = await post('/api/admin/channels/try', { channel: 'webPush', browser })
+}
+/** A provider that does not know the hub's address has to be told it. */
+function plain(why: string | null | undefined) {
+  const [code, address] = (why ?? '').split(' ')
+  if (address) return t('channels.stranger', { address })
+  if (!code) return ''
+  return te(`channels.codes.${code}`) ? t(`channels.codes.${code}`) : t('channels.code', { code })
+}
+</script>
+
+<template>
+  <section class="card stack" :data-testid="`channel-${channel}`">
+    <div class="spread">
+      <h2>{{ t(`notices.way.${channel}`) }}</h2>
+      <span class="small quiet">{{ t('channels.tried', { n: count(figures.tried) }) }}</span>
+    </div>
+    <p v-if="figures.failedAt" class="small late">
+      {{ t('channels.failed', { n: count(figures.failed), at: dayClock(figures.failedAt) }) }}
+      {{ plain(figures.why) }}
+    </p>
+    <form @submit.prevent="submit">
+      <p v-if="channel === 'webPush'" class="field small quiet" aria-live="polite">
+        {{ t(declined ? 'channels.declined' : 'channels.push') }}
+      </p>
+      <div v-else class="field">
+        <label :for="field">{{ t(`channels.mine.${channel}`) }}</label>
+        <input
+          :id="field"
+          v-model.trim="typed"
+          class="input"
+          :required="!address"
+          :data-testid="`address-${channel}`"
+        />
+      </div>
+      <button class="button" :aria-busy="busy" :data-testid="`try-${channel}`">
+        {{ t(removes ? 'channels.remove' : 'channels.try') }}
+      </button>
+    </form>
+    <p v-if="trial" role="status" data-testid="trial">
+      {{ t(`channels.trial.${trial.missed ?? 'sent'}`) }} {{ plain(trial.why) }}
+    </p>
+    <RefusalNote :refusal="refusal" />
+  </section>
+</template>
+
+<style scoped>
+form {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: end;
+  gap: 10px;
+}
+.field {
+  flex: 1 1 10rem;
+}
+p.field {
+  max-width: none;
+  align-self: center;
+}
+.late {
+  color: var(--ochre);
+}
+</style>

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import AdminPage from '@/admin/admin/AdminPage.vue'
+import { get } from '@/shared/api/http'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import Channel from './Channel.vue'
+
+/** How messages get out. */
+const { t } = useFormat()
+const { data, refusal, load } = useLoaded(() => get('/api/admin/channels'))
+</script>
+
+<template>
+  <AdminPage :lead="t('channels.lead')" :data="data" :refusal="refusal" @reload="load">
+    <StateBlock
+      v-if="data?.channels.every((it) => it.channel === 'webPush')"
+      class="card"
+      :text="t('channels.none')"
+    />
+    <Channel
+      v-for="it in data?.channels"
+      :key="it.channel"
+      :figures="it"
+      :address="data?.addresses.find((own) => own.channel === it.channel)?.address ?? ''"
+      @change="load"
+    />
+  </AdminPage>
+</template>

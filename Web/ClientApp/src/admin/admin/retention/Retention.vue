@@ -1,0 +1,115 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import AdminPage from '@/admin/admin/AdminPage.vue'
+import { get, post } from '@/shared/api/http'
+import type { KeptLine } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import HeldData from './HeldData.vue'
+
+/** For each kind of data: how long it is kept, since when there is some, and what the next run deletes. */
+const DAYS = { days: 1, months: 30, years: 365 }
+const { t, count, date, dayClock } = useFormat()
+const { data, refusal, load } = useLoaded(() => get('/api/admin/retention'))
+const form = ref<{ line: KeptLine; days: number; reason: string }>()
+const period = ({ kept }: KeptLine) => t(`retention.${kept.unit}`, { n: kept.count })
+const edit = (line: KeptLine) =>
+  (form.value = { line, days: line.kept.count * DAYS[line.kept.unit], reason: '' })
+async function save() {
+  const { line, days, reason } = form.value!
+  await post('/api/admin/retention', { kind: line.kind, days, reason })
+  await load()
+  form.value = undefined
+}
+</script>
+
+<template>
+  <AdminPage :lead="t('retention.lead')" :data="data" :refusal="refusal" @reload="load">
+    <HeldData v-if="data?.held.length" :held="data.held" @confirmed="load" />
+    <section v-if="data" class="card stack">
+      <p>
+        {{
+          data.nextAt > serverNow() ? t('retention.next', { at: dayClock(data.nextAt) }) : t('retention.soon')
+        }}
+        <span v-if="data.last" class="quiet">{{
+          t('retention.last', { at: dayClock(data.last.endedAt), n: count(data.last.deleted) })
+        }}</span>
+      </p>
+      <ul class="list" data-testid="retention">
+        <li v-for="it in data.kinds" :key="it.kind">
+          <p class="spread">
+            <b>{{ t(`retention.kinds.${it.kind}`) }}</b>
+            <span class="period">
+              {{ period(it) }}
+              <button v-if="it.range" type="button" class="link" @click="edit(it)">
+                {{ t('retention.change') }}<span class="sr-only">{{ t(`retention.kinds.${it.kind}`) }}</span>
+              </button>
+            </span>
+          </p>
+          <p class="small">
+            {{ it.since ? t('retention.since', { day: date(it.since) }) : t('retention.empty') }}
+            <span v-if="it.due" class="due">{{
+              t(it.kind === 'attendance' || it.kind === 'roomText' ? 'retention.dueRooms' : 'retention.due', {
+                n: count(it.due),
+              })
+            }}</span>
+            <template v-else-if="it.since">{{ t('retention.nothingDue') }}</template>
+          </p>
+          <p class="small quiet">
+            {{ t(`retention.notes.${it.kind}`) }}
+            {{
+              it.changed && t('retention.changed', { day: date(it.changed.at), reason: it.changed.reason })
+            }}
+          </p>
+        </li>
+        <li>
+          <p class="spread">
+            <b>{{ t('retention.records') }}</b>
+            <span class="period">{{ t('retention.forever') }}</span>
+          </p>
+          <p v-for="it in data.audit" :key="it.kind" class="small quiet">
+            {{ t('retention.audit', { kind: it.kind, n: count(it.days) }) }}
+          </p>
+        </li>
+      </ul>
+    </section>
+    <FormSheet
+      v-if="form"
+      :title="t(`retention.kinds.${form.line.kind}`)"
+      :confirm="t('act.save')"
+      testid="retention-save"
+      :run="save"
+      @close="form = undefined"
+    >
+      <p class="quiet">{{ t('retention.warning') }}</p>
+      <label class="field">
+        <span>{{
+          t('retention.howLong', { least: form.line.range!.least, most: form.line.range!.most })
+        }}</span>
+        <input
+          v-model.number="form.days"
+          class="input"
+          type="number"
+          :min="form.line.range!.least"
+          :max="form.line.range!.most"
+          required
+        />
+      </label>
+      <label class="field">
+        <span>{{ t('retention.reason') }}</span>
+        <input v-model="form.reason" class="input" maxlength="200" required />
+      </label>
+    </FormSheet>
+  </AdminPage>
+</template>
+
+<style scoped>
+.period {
+  flex: none;
+}
+.due {
+  color: var(--ochre);
+}
+</style>

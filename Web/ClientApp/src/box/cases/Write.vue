@@ -1,0 +1,123 @@
+<script setup lang="ts">
+import { computed, nextTick, reactive, ref, shallowRef } from 'vue'
+import { newReceipt } from '@/member/organisation/rights/api'
+import type { FileDisclosure, NamedUnit } from '@/shared/api/schema'
+import { vFault } from '@/shared/components/faults'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { call } from './call'
+import Note from './Note.vue'
+import Pictures from './Pictures.vue'
+import UnitPicker from './UnitPicker.vue'
+import { words } from './words'
+
+/** The report, then its code. The code is made here and proved to be written down before anything is sent. */
+const emit = defineEmits<{ sent: [receipt: string, files: File[]] }>()
+const NAMES = 5
+const receipt = newReceipt()
+const said = reactive({ unitName: '', names: [''], text: '', reporter: '', contact: '' })
+const unit = shallowRef<NamedUnit>()
+const files = shallowRef<File[]>([])
+const written = ref(false)
+const heading = ref<HTMLElement>()
+const lastFour = ref('')
+const differs = computed(() => lastFour.value.normalize('NFKC').trim().toUpperCase() !== receipt.slice(-4))
+
+async function showCode() {
+  written.value = true
+  await nextTick()
+  heading.value?.focus()
+}
+const { busy, refusal, submit } = useSubmit(async () => {
+  await call('/api/box/send', { ...said, receipt, unit: unit.value?.id } satisfies FileDisclosure)
+  emit('sent', receipt, files.value)
+})
+</script>
+
+<template>
+  <form v-if="!written" class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="showCode">
+    <UnitPicker
+      v-model="said.unitName"
+      v-model:unit="unit"
+      :label="words.unit"
+      :hint="words.unitHint"
+      :change="words.change"
+    />
+    <fieldset class="field">
+      <legend class="legend">{{ words.names }}</legend>
+      <p class="small quiet">{{ words.namesHint }}</p>
+      <input
+        v-for="(_, at) in said.names"
+        :key="at"
+        v-model="said.names[at]"
+        class="input"
+        maxlength="100"
+        autocomplete="off"
+        :aria-label="words.name(at + 1)"
+        data-testid="box-name"
+      />
+      <div v-if="said.names.length < NAMES">
+        <button type="button" class="button slim" @click="said.names.push('')">{{ words.more }}</button>
+      </div>
+    </fieldset>
+    <div class="field">
+      <label for="text">{{ words.text }}</label>
+      <p class="small quiet">{{ words.textHint }}</p>
+      <textarea
+        id="text"
+        v-model="said.text"
+        class="input"
+        rows="7"
+        maxlength="4000"
+        required
+        data-testid="box-text"
+      />
+    </div>
+    <Pictures v-model="files" :stored="0" />
+    <details class="fold" :open="!!(said.reporter || said.contact) || undefined">
+      <summary>{{ words.real }}</summary>
+      <div class="stack">
+        <p class="small quiet">{{ words.realHint }}</p>
+        <label v-for="it in ['reporter', 'contact'] as const" :key="it" class="field">
+          <span>{{ words[it] }}</span>
+          <input
+            v-model.lazy="said[it]"
+            class="input"
+            maxlength="100"
+            autocomplete="off"
+            :data-testid="`box-${it}`"
+          />
+        </label>
+      </div>
+    </details>
+    <button class="button primary" data-testid="box-next">{{ words.next }}</button>
+  </form>
+  <form v-else class="card stack" autocomplete="off" spellcheck="false" @submit.prevent="submit">
+    <h2 ref="heading" tabindex="-1">{{ words.keep }}</h2>
+    <p class="code figure" data-testid="box-receipt">{{ receipt }}</p>
+    <p>{{ words.keepLine }}</p>
+    <label class="field">
+      <span>{{ words.lastFour }}</span>
+      <input
+        v-model="lastFour"
+        v-fault="differs && words.lastFourWrong"
+        class="input"
+        autocapitalize="characters"
+        data-testid="box-last-four"
+      />
+    </label>
+    <p v-if="!unit" class="small quiet">{{ words.unitUnknown }}</p>
+    <Note :refusal="refusal" />
+    <button class="button primary" :aria-busy="busy" data-testid="box-send">{{ words.send }}</button>
+    <button type="button" class="button" @click="written = false">{{ words.back }}</button>
+  </form>
+</template>
+
+<style scoped>
+.code {
+  padding: 12px 4px;
+  background: var(--sunken);
+  border-radius: var(--r-m);
+  font-size: 1.1875rem;
+  text-align: center;
+}
+</style>

@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useCaseWords } from '@/member/cases/useCaseWords'
+import { newReceipt } from '@/member/organisation/rights/api'
+import { get } from '@/shared/api/http'
+import type { CaseView, TakeMediationStep } from '@/shared/api/schema'
+import CopyField from '@/shared/components/CopyField.vue'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** Lets a side in: by the account of a member with that name, or by a code that only this device has seen. */
+const props = defineProps<{
+  view: CaseView
+  side: string
+  take: (step: TakeMediationStep) => Promise<void>
+}>()
+const emit = defineEmits<{ close: [] }>()
+const { partyName } = useCaseWords()
+const { data, refusal } = useLoaded(() =>
+  get('/api/mediations/{id}/namesakes', { id: props.view.summary.id, side: props.side }),
+)
+const code = newReceipt()
+const address = `${location.origin}/services/code`
+const member = ref('')
+
+async function send(requestId: string) {
+  await props.take({
+    requestId,
+    step: 'invite',
+    side: props.side,
+    ...(member.value ? { member: member.value } : { code }),
+  })
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="$t('mediations.inviteWho', { name: partyName(view, side) })"
+    :confirm="$t('mediations.invite')"
+    testid="invite-send"
+    :fault="refusal"
+    :run="send"
+    @close="emit('close')"
+  >
+    <label v-if="data?.items.length" class="field">
+      <span>{{ $t('mediations.how') }}</span>
+      <select v-model="member" class="input" data-testid="invite-member">
+        <option value="">{{ $t('mediations.access.code') }}</option>
+        <option v-for="it in data.items" :key="it.member" :value="it.member">
+          {{ $t('mediations.accountOf', { name: it.name, node: it.nodeName }) }}
+        </option>
+      </select>
+    </label>
+    <template v-if="!member">
+      <CopyField :label="$t('mediations.handOver')" :text="`${address}\n${code}`" />
+      <p class="small quiet">{{ $t('mediations.codeOnce') }}</p>
+    </template>
+  </FormSheet>
+</template>

@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { reactive, shallowRef } from 'vue'
+import { PICTURE_TYPES, preparePicture } from '@/member/gatherings/room/picture'
+import { post } from '@/shared/api/http'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import TextField from '@/shared/pages/TextField.vue'
+
+const props = defineProps<{ id: string; step?: string; reload: () => Promise<unknown> }>()
+const emit = defineEmits<{ close: [] }>()
+const { t, date } = useFormat()
+const form = reactive({ text: '', step: false, done: false })
+const files = shallowRef<File[]>([])
+/** After a refusal, no picture is sent again. */
+const sent = new Map<File, string>()
+const choose = (event: Event) => (files.value = [...((event.target as HTMLInputElement).files ?? [])])
+
+async function send(requestId: string) {
+  const at = { id: props.id }
+  for (const file of files.value.filter((it) => !sent.has(it))) {
+    // What the browser cannot draw goes as it is, and the hub says what is wrong with it.
+    const { picture } = await preparePicture(file).catch(() => ({ picture: file }))
+    sent.set(file, (await post('/api/projects/{id}/pictures', picture, at)).id)
+  }
+  await post(
+    '/api/projects/{id}/report',
+    { ...form, requestId, pictures: files.value.map((it) => sent.get(it)!) },
+    at,
+  ).finally(props.reload)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t('projects.report')"
+    :confirm="t('activity.send')"
+    testid="report-send"
+    :run="send"
+    @close="emit('close')"
+  >
+    <TextField
+      v-model="form.text"
+      :label="t('projects.fields.progress')"
+      :hint="t('projects.reportHint')"
+      :rows="2"
+      testid="report-text"
+    />
+    <label class="field"
+      ><span>{{ t('projects.fields.pictures') }}</span
+      ><input
+        class="input"
+        type="file"
+        :accept="PICTURE_TYPES.join()"
+        multiple
+        required
+        data-testid="report-pictures"
+        @change="choose"
+    /></label>
+    <div class="choices">
+      <label v-if="step" class="choice"
+        ><input v-model="form.step" type="checkbox" /><span>{{
+          t('projects.ahead', { day: date(step) })
+        }}</span></label
+      >
+      <label class="choice"
+        ><input v-model="form.done" type="checkbox" /><span>{{ t('projects.finished') }}</span></label
+      >
+    </div>
+  </FormSheet>
+</template>

@@ -1,0 +1,94 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import { useRouter } from 'vue-router'
+import { useOpenPage } from '@/later/services/useOpenPage'
+import TextField from '@/shared/pages/TextField.vue'
+import { get, post } from '@/shared/api/http'
+import type { TopicPlace } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { talkPath } from '@/shared/live/ids'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { useList } from '@/shared/pages/useList'
+
+/** 讨论: the topics of the reader's organisations and of all above them, the latest activity first. */
+const { t, dayClock } = useFormat()
+const router = useRouter()
+const places = shallowRef<TopicPlace[]>([])
+let isPaged = false
+const list = useList(async (_, after) => {
+  isPaged = !!after
+  const page = await get('/api/topics', { after })
+  places.value = page.places
+  return page
+})
+// Whoever has read on to older topics would lose their place.
+useOpenPage(['topics'], async () => isPaged || list.load())
+const form = ref<{ node: string; title: string; text: string }>()
+
+async function open(requestId: string) {
+  const { id } = await post('/api/topics', { requestId, ...form.value! })
+  await router.push(talkPath(id))
+}
+</script>
+
+<template>
+  <ListPage :title="t('forum.title')" :list="list" :empty="t('forum.none')" :more="t('cases.desk.more')">
+    <template #filters>
+      <button
+        v-if="places.length"
+        type="button"
+        class="button primary"
+        data-testid="topic-new"
+        @click="form = { node: places[0]!.id, title: '', text: '' }"
+      >
+        {{ t('forum.open') }}
+      </button>
+    </template>
+    <template #default="{ items }">
+      <ul class="list card">
+        <li v-for="it in items" :key="it.id">
+          <RouterLink :to="talkPath(it.id)" class="topic" data-testid="topic">
+            <b>{{ it.title }}</b>
+            <span class="small quiet">{{ it.authorName }} · {{ it.nodeName }}</span>
+            <span class="small quiet"
+              >{{ t('forum.replies', { n: it.replies }) }} · {{ dayClock(it.activeAt) }}</span
+            >
+          </RouterLink>
+        </li>
+      </ul>
+    </template>
+    <template #below>
+      <FormSheet
+        v-if="form"
+        :title="t('forum.open')"
+        :confirm="t('forum.send')"
+        testid="topic-send"
+        :run="open"
+        @close="form = undefined"
+      >
+        <label class="field">
+          <span>{{ t('forum.subject') }}</span>
+          <input v-model="form.title" class="input" required maxlength="100" data-testid="topic-title" />
+        </label>
+        <TextField v-model="form.text" :label="t('forum.text')" :rows="5" testid="topic-text" />
+        <label class="field">
+          <span>{{ t('cases.whoReads') }}</span>
+          <select v-model="form.node" class="input">
+            <option v-for="it in places" :key="it.id" :value="it.id">{{ it.name }}</option>
+          </select>
+          <small class="small quiet">{{ t('forum.reach') }}</small>
+        </label>
+      </FormSheet>
+    </template>
+  </ListPage>
+</template>
+
+<style scoped>
+.topic {
+  display: grid;
+  color: inherit;
+  text-decoration: none;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef, watch } from 'vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import { refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type Flagged, type Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import { readFlags } from './api'
+
+/** Flagged messages that wait for who leads the chat; of messages by one of them the organisation in charge decides. */
+const props = defineProps<{ room: RoomView }>()
+const flags = shallowRef<Flagged[]>([])
+const open = ref(false)
+const hiding = shallowRef<Flagged>()
+const refusal = ref<Refusal>()
+
+async function load() {
+  flags.value = await readFlags(props.room.id).then(
+    (it) => it.flags,
+    () => flags.value,
+  )
+  if (!flags.value.length) open.value = false
+}
+async function run(method: string, ...args: unknown[]) {
+  await props.room.run(method, ...args)
+  await load()
+}
+async function dismiss(it: Flagged) {
+  refusal.value = await run('DismissFlags', it.seq).then(() => undefined, refusalOf)
+}
+onMounted(load)
+watch(
+  () => props.room.phase.value,
+  (it) => it === 'live' && void load(),
+)
+</script>
+
+<template>
+  <button v-if="flags.length" type="button" class="line small" data-testid="chat-flags" @click="open = true">
+    {{ $t('chat.flags', { n: flags.length }) }}
+  </button>
+  <ConfirmSheet
+    v-if="hiding"
+    :title="$t('room.hide')"
+    :ask="$t('room.hideReason')"
+    :limit="LIMITS.reason"
+    :confirm="$t('room.hide')"
+    :run="(reason) => run('Hide', hiding!.seq, reason)"
+    @close="hiding = undefined"
+  />
+  <Sheet v-else-if="open" :title="$t('chat.flags', { n: flags.length })" @close="open = false">
+    <RefusalNote :refusal="refusal" />
+    <article v-for="it in flags" :key="it.seq" class="stack">
+      <p><b>{{ it.name }}</b> {{ it.text || $t(it.clip ? `room.${it.clip}` : 'room.picture') }}</p>
+      <p class="small quiet">{{ $t('chat.why', { why: it.reasons.join('；') }) }}</p>
+      <div class="row">
+        <button type="button" class="button slim" @click="dismiss(it)">{{ $t('chat.stands') }}</button>
+        <button type="button" class="button slim" @click="hiding = it">{{ $t('room.hide') }}</button>
+      </div>
+    </article>
+  </Sheet>
+</template>
+
+<style scoped>
+.line {
+  flex: none;
+  min-height: 44px;
+  padding: 4px 16px;
+  border-bottom: 1px solid var(--line);
+  background: var(--surface);
+  color: var(--ochre);
+  font-weight: 600;
+}
+</style>

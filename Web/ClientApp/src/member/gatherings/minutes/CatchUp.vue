@@ -1,0 +1,53 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import PaperLink from '@/member/gatherings/plans/PaperLink.vue'
+import ClipPlayer from '@/member/gatherings/room/ClipPlayer.vue'
+import { post } from '@/shared/api/http'
+import type { CatchUpTask } from '@/shared/api/schema'
+import type { Brief } from '@/shared/api/wire'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** 补学: open what the meeting had, then write a few lines. */
+const props = defineProps<{ brief: Brief; task: CatchUpTask; reload: () => Promise<void> }>()
+const { t, date } = useFormat()
+const text = ref('')
+const opened = ref(new Set<string>())
+const different = computed(() => new Set(text.value.toLowerCase().match(/[\p{L}\p{Nd}]/gu)).size)
+const { busy, refusal, submit } = useSubmit((requestId) =>
+  post('/api/gatherings/{id}/catch-up', { requestId, text: text.value }, { id: props.brief.id }).finally(
+    props.reload,
+  ),
+)
+</script>
+
+<template>
+  <p class="small quiet">{{ t('minutes.catchUp.how', { t: date(task.until) }) }}</p>
+  <p v-if="brief.state !== 'signed'" class="small">{{ t('minutes.catchUp.unsigned') }}</p>
+  <form v-else class="stack" data-testid="catch-up" @submit.prevent="submit">
+    <ul class="list">
+      <li v-for="it in task.materials" :key="it.media" class="spread">
+        <ClipPlayer v-if="it.clip" :clip="it.clip" :by="it.name" @play.capture="opened.add(it.media)" />
+        <PaperLink v-else :gathering="brief.id" :paper="it" @click="opened.add(it.media)" />
+        <span v-if="it.opened || opened.has(it.media)" class="tag pine">{{
+          t('minutes.catchUp.opened')
+        }}</span>
+      </li>
+    </ul>
+    <label class="field"
+      ><span>{{ t('minutes.catchUp.text') }}</span
+      ><textarea v-model="text" class="input" required data-testid="catch-up-text" />
+    </label>
+    <p class="tiny quiet">{{ t('minutes.catchUp.count', { n: different }) }}</p>
+    <RefusalNote :refusal="refusal" />
+    <button
+      class="button"
+      :class="{ primary: !brief.mine?.officer }"
+      :aria-busy="busy"
+      data-testid="catch-up-send"
+    >
+      {{ t('minutes.catchUp.send') }}
+    </button>
+  </form>
+</template>

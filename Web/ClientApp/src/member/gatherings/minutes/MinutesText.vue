@@ -1,0 +1,180 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import PaperLink from '@/member/gatherings/plans/PaperLink.vue'
+import VoteResult from '@/member/gatherings/votes/VoteResult.vue'
+import type { MinutesContent } from '@/shared/api/schema'
+import type { Minutes } from '@/shared/api/wire'
+import { useFormat } from '@/shared/format/useFormat'
+import MinutesNames from './MinutesNames.vue'
+
+/** One version of the minutes, as it is read and printed. */
+const props = defineProps<{ gathering: string; minutes: Minutes; content: MinutesContent }>()
+const MAX_NAMES_IN_TEXT = 300
+const { t, date, clock, count } = useFormat()
+const hasAnnex = computed(() => props.minutes.people.length > MAX_NAMES_IN_TEXT)
+const facts = computed(() => {
+  const { openedAt, closedAt, counts } = props.minutes
+  return {
+    time: `${date(openedAt)} ${t('minutes.from', { from: clock(openedAt), to: clock(closedAt) })}`,
+    place: props.content.place || '—',
+    chair: props.content.chairs.join(t('minutes.comma')),
+    recorder: props.content.recorder ?? '—',
+    attendance: t('minutes.invariant', {
+      expected: count(counts.expected),
+      present: count(counts.present),
+      excused: count(counts.excused),
+      absent: count(counts.absent),
+    }),
+    ...(hasAnnex.value && { names: t('minutes.seeAnnex') }),
+  }
+})
+</script>
+
+<template>
+  <div class="text" data-testid="minutes-text" :data-version="minutes.version">
+    <dl>
+      <template v-for="(value, name) in facts" :key="name"
+        ><dt>{{ t(`minutes.${name}`) }}</dt>
+        <dd>{{ value }}</dd></template
+      >
+      <MinutesNames v-if="!hasAnnex" :people="minutes.people" />
+    </dl>
+    <section v-for="item in content.items" :key="item.number" data-testid="minutes-item">
+      <h3>{{ item.number ? `${item.number}. ${item.title}` : t('minutes.decisions') }}</h3>
+      <p v-if="item.gist" class="lines">{{ item.gist }}</p>
+      <p v-for="it in item.decisions" :key="it.id" class="lines outcome">
+        {{ t('minutes.noted', { text: it.text }) }}
+      </p>
+      <VoteResult v-for="vote in item.votes" :key="vote.id" class="outcome" :vote="vote" plain />
+    </section>
+    <p v-if="!content.items.length" class="quiet">{{ t('minutes.noDecisions') }}</p>
+    <section v-if="content.polls.length">
+      <h3>{{ t('minutes.polls') }}</h3>
+      <div v-for="{ poll, counts, ballots } in content.polls" :key="poll.id" class="outcome">
+        <p>{{ t('minutes.poll', { title: poll.title, n: ballots }) }}</p>
+        <p>
+          {{
+            counts
+              ? poll.options.map((option, index) => `${option} ${counts[index]}`).join(' · ')
+              : t('minutes.pollSealed')
+          }}
+        </p>
+      </div>
+    </section>
+    <section v-if="minutes.quotes.length">
+      <h3>{{ t('minutes.quotes') }}</h3>
+      <p v-for="it in minutes.quotes" :key="it.seq" class="lines" data-testid="minutes-quote">
+        {{ t('minutes.quote', it) }}
+      </p>
+    </section>
+    <section v-if="content.papers.length">
+      <h3>{{ t('minutes.papers') }}</h3>
+      <p v-for="it in content.papers" :key="it.paper">
+        <PaperLink :gathering="gathering" :paper="it" /> · {{ t('minutes.version', { n: it.version }) }}
+      </p>
+    </section>
+    <section v-if="minutes.remarks">
+      <h3>{{ t('minutes.remarks') }}</h3>
+      <p class="lines">{{ minutes.remarks }}</p>
+    </section>
+    <section v-if="minutes.reason">
+      <h3>{{ t('minutes.reason') }}</h3>
+      <p>{{ minutes.reason }}</p>
+    </section>
+    <footer>
+      <div v-if="minutes.signedAt" class="signed">
+        <p><b>{{ minutes.signedBy }}</b> {{ date(minutes.signedAt) }}</p>
+        <strong class="seal">{{ t('minutes.signed') }}</strong>
+      </div>
+      <div class="signatures">
+        <p>{{ t('minutes.chairSigns') }}</p>
+        <p>{{ t('minutes.recorderSigns') }}</p>
+      </div>
+    </footer>
+    <section v-if="hasAnnex" class="annex" data-testid="minutes-annex">
+      <h3>{{ t('minutes.annex') }}</h3>
+      <dl><MinutesNames :people="minutes.people" /></dl>
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.text > * + * {
+  margin-top: 20px;
+}
+section > * + * {
+  margin-top: 8px;
+}
+dl {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: 4px 20px;
+  word-break: keep-all;
+}
+dl :deep(dt) {
+  color: var(--ink-2);
+}
+h3:not(:last-child) {
+  break-after: avoid;
+}
+.lines {
+  white-space: pre-wrap;
+}
+.outcome {
+  padding-left: 12px;
+  border-left: 2px solid var(--edge);
+}
+.outcome :deep(h3) {
+  font-size: inherit;
+}
+.outcome,
+footer {
+  break-inside: avoid;
+}
+.signed {
+  display: flex;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 20px;
+  text-align: right;
+}
+.signed b {
+  display: block;
+}
+.seal {
+  display: grid;
+  place-items: center;
+  width: 5.5rem;
+  height: 5.5rem;
+  border: 3px double var(--seal-deep);
+  border-radius: 50%;
+  color: var(--seal-deep);
+  font-size: 1.1875rem;
+  letter-spacing: 0.06em;
+  rotate: -8deg;
+}
+.signatures {
+  display: none;
+}
+@media print {
+  /* Signatures on a page of their own could be put under any text. */
+  footer {
+    break-before: avoid;
+  }
+  .signed {
+    padding-right: 8px;
+  }
+  .signatures {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 40px;
+    padding-top: 40px;
+  }
+  .signatures p {
+    border-bottom: 1px solid;
+  }
+  .annex {
+    break-before: page;
+  }
+}
+</style>

@@ -1,0 +1,203 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { post } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import { EMOJI, LIMITS, type Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { copyText } from '@/shared/components/copy'
+import Icon from '@/shared/components/Icon.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import { serverNow } from '@/shared/live/clock'
+import { isChat } from '@/shared/live/ids'
+import type { RoomMessage } from '@/shared/live/roomItem'
+import type { RoomView } from './useRoom'
+
+/** What one may do about a message: react, answer, and for officers hide it or mute its author. */
+const props = defineProps<{ room: RoomView; message: RoomMessage; mayReply: boolean }>()
+const emit = defineEmits<{ close: []; reply: [] }>()
+const refusal = ref<Refusal>()
+const EditSheet = defineAsyncComponent(() => import('./EditSheet.vue'))
+const VersionsSheet = defineAsyncComponent(() => import('./VersionsSheet.vue'))
+const SuggestSheet = defineAsyncComponent(() => import('@/member/cases/suggestions/SuggestSheet.vue'))
+const suggesting = ref(false)
+const hiding = ref(false)
+const muting = ref(false)
+const flagging = ref(false)
+const editing = ref(false)
+const looking = ref(false)
+const own = props.message.by === props.room.me
+const mayEdit = computed(() => own && props.mayReply && serverNow() - props.message.at < LIMITS.editMs)
+const officer = props.room.officer.value
+const muted = props.room.muted.value.has(props.message.by)
+
+// On a phone holding a message opens this sheet and selects nothing.
+const copy = () => copyText(props.message.text)
+
+async function attempt(work: () => Promise<unknown>) {
+  try {
+    await work()
+    emit('close')
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+</script>
+
+<template>
+  <ConfirmSheet
+    v-if="hiding"
+    :title="$t('room.hide')"
+    :ask="$t('room.hideReason')"
+    :limit="LIMITS.reason"
+    :confirm="$t('room.hide')"
+    :run="(reason) => room.run('Hide', message.seq, reason)"
+    @close="emit('close')"
+  />
+  <ConfirmSheet
+    v-else-if="muting"
+    :title="$t('room.mute')"
+    :ask="$t('room.muteReason')"
+    :limit="LIMITS.reason"
+    :confirm="$t('room.mute')"
+    :run="(reason) => room.run('Mute', message.by, reason)"
+    @close="emit('close')"
+  />
+  <ConfirmSheet
+    v-else-if="flagging"
+    :title="$t('room.flag.flag')"
+    :text="$t('room.flag.note')"
+    :ask="$t('room.flag.reason')"
+    :limit="LIMITS.reason"
+    :confirm="$t('room.flag.flag')"
+    :run="(reason) => room.run('Flag', message.seq, reason)"
+    @close="emit('close')"
+  />
+  <EditSheet v-else-if="editing" :room="room" :message="message" @close="emit('close')" />
+  <SuggestSheet v-else-if="suggesting" :chat="room.id" :seq="message.seq" @close="emit('close')" />
+  <VersionsSheet v-else-if="looking" :gathering="room.id" :seq="message.seq" @close="emit('close')" />
+  <Sheet v-else :title="$t('room.actions')" @close="emit('close')">
+    <p class="said quiet">
+      {{ message.name }}：{{
+        message.text || $t(message.clip ? `room.${message.clip.kind}` : 'room.picture')
+      }}
+    </p>
+    <div v-if="room.isOpen.value" class="emoji" role="group" :aria-label="$t('room.react')">
+      <button
+        v-for="emoji in EMOJI"
+        :key="emoji"
+        data-testid="action-react"
+        type="button"
+        :aria-label="$t(`room.emoji.${emoji}`)"
+        :aria-pressed="room.reacted.has(message.seq + emoji)"
+        @click="attempt(() => room.react(message.seq, emoji))"
+      >
+        {{ emoji }}
+      </button>
+    </div>
+    <RefusalNote :refusal="refusal" />
+    <button
+      v-if="mayReply"
+      type="button"
+      class="button wide"
+      data-testid="action-reply"
+      @click="emit('reply')"
+    >
+      <Icon name="reply" />{{ $t('room.reply') }}
+    </button>
+    <button
+      v-if="message.text"
+      type="button"
+      class="button wide"
+      data-testid="action-copy"
+      @click="attempt(copy)"
+    >
+      {{ $t('room.copy') }}
+    </button>
+    <button
+      v-if="room.isOpen.value && !own"
+      type="button"
+      class="button wide"
+      data-testid="action-flag"
+      @click="flagging = true"
+    >
+      {{ $t('room.flag.flag') }}
+    </button>
+    <button
+      v-if="mayEdit"
+      type="button"
+      class="button wide"
+      data-testid="action-edit"
+      @click="editing = true"
+    >
+      {{ $t('room.edit') }}
+    </button>
+    <button
+      v-if="message.editedAt && (officer || own) && !isChat(room.id)"
+      type="button"
+      class="button wide"
+      data-testid="action-versions"
+      @click="looking = true"
+    >
+      {{ $t('room.versions') }}
+    </button>
+    <button
+      v-if="own && isChat(room.id)"
+      type="button"
+      class="button wide"
+      data-testid="action-suggest"
+      @click="suggesting = true"
+    >
+      {{ $t('room.suggest') }}
+    </button>
+    <template v-if="officer">
+      <button
+        v-if="room.isOpen.value && message.text && !isChat(room.id)"
+        type="button"
+        class="button wide"
+        data-testid="action-pin"
+        @click="attempt(() => post('/api/gatherings/{id}/pin', { seq: message.seq }, { id: room.id }))"
+      >
+        {{ $t('room.pin') }}
+      </button>
+      <button type="button" class="button wide" data-testid="action-hide" @click="hiding = true">
+        {{ $t('room.hide') }}
+      </button>
+      <button
+        v-if="room.isOpen.value && message.by !== room.me"
+        type="button"
+        class="button wide"
+        data-testid="action-mute"
+        @click="muted ? attempt(() => room.run('Mute', message.by, null)) : (muting = true)"
+      >
+        {{ $t(muted ? 'room.unmute' : 'room.mute') }}
+      </button>
+    </template>
+    <button type="button" class="button wide" @click="emit('close')">{{ $t('act.cancel') }}</button>
+  </Sheet>
+</template>
+
+<style scoped>
+.said {
+  display: -webkit-box;
+  -webkit-line-clamp: 2;
+  -webkit-box-orient: vertical;
+  overflow: hidden;
+}
+.emoji {
+  display: flex;
+  justify-content: space-between;
+}
+.emoji button {
+  width: 48px;
+  height: 48px;
+  padding: 0;
+  font-size: 1.375rem;
+  border-radius: 50%;
+  background: var(--sunken);
+}
+.emoji [aria-pressed='true'] {
+  background: var(--sunken);
+  box-shadow: inset 0 0 0 2px var(--ink);
+}
+</style>

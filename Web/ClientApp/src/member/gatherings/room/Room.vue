@@ -1,0 +1,230 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
+import type { Refusal } from '@/shared/api/wire'
+import ConnectionLine from '@/shared/components/ConnectionLine.vue'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useWide } from '@/shared/components/useWide'
+import { useWords } from '@/shared/i18n'
+import type { RoomMessage } from '@/shared/live/roomItem'
+import { useRead } from '@/shared/live/useRead'
+import { RoomVotes } from '@/member/gatherings/votes/lazy'
+import Composer from './Composer.vue'
+import Conversation from './Conversation.vue'
+import HandButton from './HandButton.vue'
+import RoomHeader from './RoomHeader.vue'
+import RulesGate from './RulesGate.vue'
+import SlowLine from './SlowLine.vue'
+import SpeakerRow from './SpeakerRow.vue'
+import { useRoom } from './useRoom'
+
+// Beside the conversation on wide screens, behind a button on a phone: who only talks need not load them.
+const HallPane = defineAsyncComponent(() => import('./HallPane.vue'))
+const DecidePane = defineAsyncComponent(() => import('./DecidePane.vue'))
+const TrialLine = defineAsyncComponent(() => import('./TrialLine.vue'))
+const TrialOver = defineAsyncComponent(() => import('./TrialOver.vue'))
+const PollCard = defineAsyncComponent(() => import('./PollCard.vue'))
+const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
+const StudiedItem = defineAsyncComponent(() => import('@/member/study/StudiedItem.vue'))
+const withWords = async <T>(part: Promise<T>) => (await Promise.all([part, useWords(['agenda'])]))[0]
+const CurrentItem = defineAsyncComponent(() =>
+  withWords(import('@/member/gatherings/agenda/CurrentItem.vue')),
+)
+const AgendaPane = defineAsyncComponent(() => withWords(import('@/member/gatherings/agenda/AgendaPane.vue')))
+/** The topic of every gathering that is opened from a study item. Other rooms need not ask for one. */
+const STUDY_TOPIC = '一起学'
+
+const props = defineProps<{ id: string; at?: string }>()
+const room = useRoom(props.id)
+useRead(props.id, 'soon')
+const { phase, brief, isOpen, seat, meMuted, asked, proceedings } = room
+const wide = useWide(768)
+const panes = useWide(1200)
+const more = ref(false)
+const replyTo = shallowRef<RoomMessage>()
+const refusal = ref<Refusal>()
+const mayWrite = computed(() => isOpen.value && seat.value?.maySpeak !== false && !meMuted.value)
+const hasMaterial = computed(() => proceedings.value.agenda.some((it) => it.study))
+const mayAsk = computed(() => mayWrite.value && !room.mustAccept.value)
+</script>
+
+<template>
+  <div class="room">
+    <RoomHeader :room="room" :wide="wide" :panes="panes" @more="more = true" />
+    <ConnectionLine figures :behind="room.behind.value" :catching-up="phase === 'catchingUp'" />
+    <TrialLine v-if="brief?.trial && isOpen" />
+    <TrialOver v-if="brief?.trial && !isOpen" />
+    <StateBlock
+      v-else-if="phase === 'refused'"
+      :title="$t('room.refused')"
+      :refusal="room.refusal.value"
+      retry
+      @retry="room.session.join(true)"
+      ><RouterLink
+        v-if="room.refusal.value?.rule !== 'request.not-found'"
+        class="link"
+        :to="`/meeting/${id}`"
+        >{{ $t('room.invitation') }}</RouterLink
+      ></StateBlock
+    >
+    <div v-else-if="!brief" class="panes">
+      <aside v-if="panes"><Loading as="hall" /></aside>
+      <div class="middle"><Loading :rows="6" /></div>
+      <aside v-if="wide"><Loading :rows="6" /></aside>
+    </div>
+    <div v-else class="panes">
+      <aside v-if="panes" :aria-label="$t('room.hall')">
+        <HallPane :room="room" /><AgendaPane v-if="proceedings.agenda.length" :room="room" />
+      </aside>
+      <section class="middle" :aria-label="$t('room.log')">
+        <CurrentItem
+          v-if="proceedings.agenda.length || proceedings.observers.length"
+          class="top"
+          :room="room"
+        />
+        <StudiedItem
+          v-if="brief.topic === STUDY_TOPIC || hasMaterial"
+          :key="proceedings.current"
+          class="top"
+          :gathering="id"
+        />
+        <LifeEvaluation v-if="isOpen && brief.type === 'organisationalLife'" :node="brief.node" />
+        <SpeakerRow v-if="!panes && isOpen" class="top" :room="room" alone />
+        <Conversation
+          v-model:reply-to="replyTo"
+          :room="room"
+          :at="Number(at)"
+          :may-reply="mayWrite"
+          @refused="refusal = $event"
+        />
+        <div v-if="!wide && asked && isOpen" class="poll" data-testid="poll-pinned">
+          <PollCard :key="asked.s" :room="room" :poll="asked" :main="!room.holdsVotes.value" folds />
+        </div>
+        <RoomVotes
+          v-if="!wide && isOpen && room.holdsVotes.value"
+          class="votes"
+          :room="room"
+          only="current"
+        />
+        <footer>
+          <RefusalNote :refusal="refusal" />
+          <p v-if="!isOpen" class="notice" data-testid="room-read-only">
+            {{ $t('room.readOnly') }}
+            <RouterLink class="link" :to="`/minutes/${id}`">{{ $t('room.openMinutes') }}</RouterLink>
+          </p>
+          <p v-else-if="meMuted" class="notice" role="status" data-testid="room-muted">
+            {{ $t('room.muted') }}
+            <b v-if="seat?.whyMuted">{{ $t('room.whyMuted', { reason: seat.whyMuted }) }}</b>
+          </p>
+          <p v-else-if="!mayWrite" class="notice">{{ $t('room.mayNot') }}</p>
+          <SlowLine v-else-if="room.slowSeconds.value" :room="room" />
+          <div v-if="isOpen && !meMuted" class="write">
+            <RulesGate v-if="mayWrite && room.mustAccept.value" :room="room" />
+            <Composer
+              v-else-if="mayWrite"
+              :gathering="id"
+              :reply-to="replyTo"
+              :slow-until="room.slowUntil.value"
+              @sent="replyTo = undefined"
+              @cancel-reply="replyTo = undefined"
+            />
+            <HandButton :room="room" @refused="refusal = $event" />
+          </div>
+        </footer>
+      </section>
+      <aside v-if="wide" :aria-label="$t('room.deciding')">
+        <DecidePane :room="room" :may-ask="mayAsk" />
+      </aside>
+    </div>
+    <Sheet v-if="more && !panes" :title="$t('room.hall')" @close="more = false">
+      <HallPane :room="room" />
+      <DecidePane v-if="!wide" :room="room" :may-ask="mayAsk" :pinned="isOpen" />
+      <button type="button" class="button wide" data-testid="room-more-close" @click="more = false">
+        {{ $t('act.close') }}
+      </button>
+    </Sheet>
+  </div>
+</template>
+
+<style scoped>
+.room {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.middle {
+  display: flex;
+  flex-direction: column;
+}
+.top {
+  flex: none;
+  padding: 8px 12px;
+  border-bottom: 1px solid var(--line);
+}
+/* The poll stays in sight where the thumb is, and leaves the conversation its place. */
+.poll {
+  flex: none;
+  display: flex;
+  flex-direction: column;
+  max-height: 60%;
+  border-top: 1px solid var(--line);
+}
+/* A phone has room for one card, and a vote comes before a poll. */
+.middle:has(.votes.open) > .poll {
+  display: none;
+}
+footer {
+  padding: 8px 8px calc(8px + env(safe-area-inset-bottom));
+  border-top: 1px solid var(--line);
+}
+.write {
+  display: flex;
+  align-items: flex-end;
+  justify-content: center;
+  gap: 4px;
+  max-width: 760px;
+  margin: 0 auto;
+}
+.write > :first-child:not(:last-child) {
+  flex: 1;
+  min-width: 0;
+}
+.notice {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
+  justify-content: center;
+  align-items: center;
+  padding: 4px;
+  color: var(--ink-2);
+  text-align: center;
+}
+/* While somebody writes, the keyboard leaves little: that is the conversation's. */
+@media (max-width: 767px) and (max-height: 520px) {
+  .middle:has(textarea:focus) > :is(.top, .poll, .votes) {
+    display: none;
+  }
+}
+@media (max-width: 767px) {
+  .middle {
+    border: 0;
+    background: var(--paper);
+  }
+  .top,
+  .poll,
+  footer {
+    background: var(--surface);
+  }
+}
+@media (min-width: 768px) {
+  footer {
+    padding: 12px 28px 20px;
+    border: 0;
+  }
+  .write {
+    gap: 12px;
+  }
+}
+</style>

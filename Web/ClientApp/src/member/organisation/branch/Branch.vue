@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef } from 'vue'
+import { readNode } from '@/shared/api/gatherings'
+import { refusalOf } from '@/shared/api/refusal'
+import type { NodeView, Refusal } from '@/shared/api/wire'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useEvent } from '@/shared/live/useEvent'
+import { useNotice } from '@/shared/live/useNotice'
+import ClubCard from '@/member/organisation/club/ClubCard.vue'
+import ChatList from '@/member/gatherings/chat/ChatList.vue'
+import AskLink from '@/member/cases/ask/AskLink.vue'
+import SearchLink from '@/member/gatherings/search/SearchLink.vue'
+import { useSession } from '@/shared/stores/session'
+import PageLinks from '@/shared/components/PageLinks.vue'
+import QrButton from '@/member/registry/data/QrButton.vue'
+import Facts from './Facts.vue'
+import Schedule from './Schedule.vue'
+import ThisMonth from './ThisMonth.vue'
+import Stars from './Stars.vue'
+
+/** A node of the tree. Nothing here is polled: the hub says when it has to be read again. */
+const props = defineProps<{ id: string }>()
+/** Notices whose id is the node itself. */
+const CHANGES = ['members', 'node', 'transfer', 'standing'] as const
+const { term } = useFormat()
+const node = shallowRef<NodeView>()
+const refusal = ref<Refusal>()
+const session = useSession()
+
+async function load() {
+  try {
+    node.value = await readNode(props.id)
+    refusal.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+onMounted(load)
+useNotice(
+  CHANGES,
+  () => void load(),
+  () => props.id,
+)
+useEvent('news', (news) => {
+  if (news.gathering.node === props.id) void load()
+})
+</script>
+
+<template>
+  <div class="page with-side">
+    <div class="stack">
+      <template v-if="!node">
+        <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
+        <Loading v-else as="hall" />
+      </template>
+      <template v-else>
+        <header>
+          <p class="small quiet">
+            {{ term('kind', node.kind) }}<template v-if="node.parentName"> · {{ node.parentName }}</template>
+          </p>
+          <div class="spread">
+            <h1>{{ node.name }}</h1>
+            <QrButton :path="`/branch/${node.id}`" :what="node.name" kind="branch" />
+          </div>
+          <Stars :id="node.id" />
+        </header>
+        <Schedule :node="node" @changed="load" />
+        <ThisMonth v-if="['branch', 'jointBranch', 'group'].includes(node.kind)" :id="id" :key="id" />
+      </template>
+    </div>
+    <div v-if="node" class="stack">
+      <template v-if="session.me?.node === node.id">
+        <SearchLink />
+        <ChatList />
+        <AskLink />
+        <PageLinks under="branch" />
+      </template>
+      <ClubCard :id="node.id" :name="node.name" />
+      <Facts :node="node" />
+    </div>
+  </div>
+</template>

@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef, watch } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { find, readCounties, type County, type Found } from '@/member/organisation/rights/api'
+import type { Refusal } from '@/shared/api/wire'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { kinds, placePath } from './kinds'
+
+/** Organisations near one, what members founded by topic, enterprises by industry: by words and county. */
+const { t, term } = useFormat()
+const kind = ref<string>(kinds[0])
+const words = ref('')
+const region = ref('')
+const counties = shallowRef<County[]>([])
+const items = shallowRef<Found[]>()
+const next = ref<string>()
+const busy = ref(false)
+const refusal = ref<Refusal>()
+let latest = 0
+
+async function search(more = false) {
+  const mine = ++latest
+  busy.value = true
+  refusal.value = undefined
+  try {
+    const page = await find(kind.value, words.value.trim(), region.value, more ? next.value : undefined)
+    if (mine !== latest) return
+    items.value = more ? [...(items.value ?? []), ...page.items] : page.items
+    next.value = page.next
+  } catch (error) {
+    if (mine === latest) refusal.value = refusalOf(error)
+  } finally {
+    if (mine === latest) busy.value = false
+  }
+}
+// What was found of another kind is nothing of this one.
+watch(kind, () => (items.value = undefined))
+watch([kind, region], () => search())
+onMounted(async () => {
+  void search()
+  counties.value = await readCounties().catch(() => [])
+})
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('find.title') }}</h1>
+    <form class="card stack" role="search" @submit.prevent="search()">
+      <div class="choices" role="group" :aria-label="t('find.what')">
+        <label v-for="it in kinds" :key="it" class="choice">
+          <input v-model="kind" type="radio" name="kind" :value="it" :data-testid="`find-${it}`" />
+          <span>{{ t(`find.kinds.${it}`) }}</span>
+        </label>
+      </div>
+      <div class="field">
+        <label for="find-words">{{ t(`find.words.${kind}`) }}</label>
+        <div class="line">
+          <input
+            id="find-words"
+            v-model="words"
+            class="input"
+            type="search"
+            maxlength="60"
+            data-testid="find-words"
+          />
+          <button class="button primary" data-testid="find-go">{{ t('find.go') }}</button>
+        </div>
+      </div>
+      <div v-if="counties.length" class="field">
+        <label for="find-region">{{ t('find.region') }}</label>
+        <select id="find-region" v-model="region" class="input" data-testid="find-region">
+          <option value="">{{ t('find.anywhere') }}</option>
+          <option v-for="it in counties" :key="it.region" :value="it.region">{{ it.name }}</option>
+        </select>
+      </div>
+    </form>
+    <StateBlock v-if="refusal" :refusal="refusal" retry @retry="search()" />
+    <Loading v-else-if="!items" />
+    <template v-else>
+      <p v-if="items.length" class="small quiet">{{ t(`find.lines.${kind}`) }}</p>
+      <StateBlock v-if="!items.length" :title="t('find.none')" :text="t('find.noneLine')" />
+      <ul v-else class="card list" data-testid="find-list" aria-live="polite">
+        <li v-for="it in items" :key="it.id" data-testid="find-item">
+          <p class="spread">
+            <RouterLink class="link" :to="placePath(it)">{{ it.name }}</RouterLink>
+            <span v-if="kind !== 'enterprise'" class="tag">{{ term('kind', it.sort) }}</span>
+          </p>
+          <p v-if="it.line" class="small quiet">{{ it.line }}</p>
+        </li>
+      </ul>
+      <button
+        v-if="next"
+        type="button"
+        class="button"
+        :disabled="busy"
+        data-testid="find-more"
+        @click="search(true)"
+      >
+        {{ t('find.more') }}
+      </button>
+    </template>
+    <section class="card stack">
+      <p>{{ t('find.noOrganisation') }}</p>
+      <RouterLink class="button" to="/declare" data-testid="find-declare">{{
+        t('declare.title')
+      }}</RouterLink>
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.line {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 8px;
+}
+</style>

@@ -1,0 +1,85 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { readOwnDevelopment, readRights, type DevelopmentFile, type OwnRights } from './api'
+import type { Refusal } from '@/shared/api/wire'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { useNotice } from '@/shared/live/useNotice'
+import AppealLink from '@/shared/pages/AppealLink.vue'
+import FileSteps from '@/member/registry/development/FileSteps.vue'
+import Rights from '@/member/me/Rights.vue'
+
+/** What one may do, place by place, and why not: home first. */
+const { t, term, date } = useFormat()
+const own = shallowRef<OwnRights>()
+const file = shallowRef<DevelopmentFile>()
+const refusal = ref<Refusal>()
+
+async function load() {
+  try {
+    ;[own.value, file.value] = await Promise.all([readRights(), readOwnDevelopment()])
+    refusal.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+onMounted(load)
+useNotice(['me'], load)
+const isSetBack = computed(
+  () =>
+    ['steppedBack', 'extended', 'ended'].includes(file.value?.steps.at(-1)?.step ?? '') ||
+    file.value?.resolutions.some((it) => it.state === 'rejected'),
+)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('rights.title') }}</h1>
+    <StateBlock v-if="refusal && !own" :refusal="refusal" retry @retry="load" />
+    <Loading v-else-if="!own" />
+    <template v-else>
+      <p v-if="own.grantedUntil" class="card note" data-testid="rights-granted">
+        {{ t('rights.granted', { day: date(own.grantedUntil) }) }}
+      </p>
+      <section v-if="own.offices.length" class="card stack">
+        <h2>{{ t('rights.myOffices') }}</h2>
+        <ul class="list">
+          <li v-for="it in own.offices" :key="it.node + it.role" class="spread">
+            <span>{{ it.nodeName }} · {{ term('role', it.role) }}</span>
+            <span class="small quiet">{{
+              it.until ? t('rights.until', { day: date(it.until) }) : t('rights.noUntil')
+            }}</span>
+          </li>
+        </ul>
+      </section>
+      <Rights
+        v-for="place in own.places"
+        :key="place.node + place.kind"
+        :rights="place.rights"
+        data-testid="rights-place"
+      >
+        <div class="spread">
+          <h2>{{ place.name }}</h2>
+          <span class="tag">{{ t(`rights.kinds.${place.kind ?? 'instructor'}`) }}</span>
+        </div>
+      </Rights>
+      <section v-if="file && file.steps.length" class="card stack">
+        <h2>{{ t('rights.ownWay') }}</h2>
+        <FileSteps :file="file" />
+        <AppealLink v-if="isSetBack" />
+      </section>
+      <RouterLink class="button" to="/me/privacy" data-testid="rights-privacy">{{
+        t('rights.privacy.title')
+      }}</RouterLink>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.note {
+  background: var(--ochre-soft);
+  color: var(--ochre);
+}
+</style>

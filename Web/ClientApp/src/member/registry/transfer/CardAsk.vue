@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { readPlace } from '@/member/organisation/rights/api'
+import { askCard, type Target } from './api'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { cardId } from '@/shared/live/ids'
+import { useNow } from '@/shared/live/clock'
+import TargetPicker from './TargetPicker.vue'
+
+/** Asks the home branch for an activity card: where, and for how many months. */
+const { t } = useFormat()
+const router = useRouter()
+const asked = useRoute().query.to
+const now = useNow()
+const id = cardId()
+const host = shallowRef<Target>()
+const months = ref(3)
+const until = computed(() => {
+  const day = new Date(`${toField(now.value).slice(0, 10)}T00:00:00Z`)
+  const date = day.getUTCDate()
+  day.setUTCMonth(day.getUTCMonth() + months.value)
+  // The 31st of a month with thirty days is its last.
+  if (day.getUTCDate() !== date) day.setUTCDate(0)
+  day.setUTCDate(day.getUTCDate() - 1)
+  return day.toISOString().slice(0, 10)
+})
+
+onMounted(async () => {
+  // Chosen on its card already; where it cannot be read it is chosen here.
+  const place = typeof asked === 'string' ? await readPlace(asked).catch(() => undefined) : undefined
+  if (place?.mayVisit) host.value = { id: place.id, name: place.name, kind: place.sort as Target['kind'] }
+})
+
+async function submit(requestId: string) {
+  await askCard({ requestId, id, host: host.value!.id, until: until.value, note: '' })
+  await router.replace(`/card/${id}`)
+}
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('transfer.cardAsk') }}</h1>
+    <section class="card stack">
+      <p class="quiet">{{ t('transfer.cardsLead') }}</p>
+      <h2>{{ t('transfer.cardWhere') }}</h2>
+      <TargetPicker @chosen="host = $event" />
+    </section>
+    <FormSheet
+      v-if="host"
+      :title="t('transfer.cardAsk')"
+      :confirm="t('transfer.cardSubmit')"
+      testid="card-confirm"
+      :run="submit"
+      @close="host = undefined"
+    >
+      <p class="big">
+        <b>{{ host.name }}</b>
+      </p>
+      <fieldset class="field">
+        <legend class="legend">{{ t('transfer.cardMonths') }}</legend>
+        <div class="choices">
+          <label v-for="it in [1, 2, 3, 6]" :key="it" class="choice">
+            <input v-model="months" type="radio" name="months" :value="it" />
+            <span>{{ t('transfer.months', { n: it }) }}</span>
+          </label>
+        </div>
+      </fieldset>
+      <p class="small quiet">{{ t('transfer.cardNoVote') }}</p>
+    </FormSheet>
+  </div>
+</template>
+
+<style scoped>
+.big {
+  font-size: 1.1875rem;
+}
+</style>

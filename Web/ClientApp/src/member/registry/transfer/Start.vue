@@ -1,0 +1,152 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import {
+  beginTransfer,
+  CONTACT,
+  readOwnTransfers,
+  REASONS,
+  type OwnTransfers,
+  type Target,
+  type TransferReason,
+} from './api'
+import { refusalOf } from '@/shared/api/refusal'
+import { readPlace } from '@/member/organisation/rights/api'
+import type { Refusal } from '@/shared/api/wire'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import { transferId } from '@/shared/live/ids'
+import TargetPicker from './TargetPicker.vue'
+
+/** Two taps: the branch, and yes. What else may be said has an answer already. */
+const { t } = useFormat()
+const router = useRouter()
+const asked = useRoute().query.to
+// One id for this screen: pressing twice, or again after a lost answer, opens one case.
+const id = transferId()
+const own = shallowRef<OwnTransfers>()
+const loading = ref<Refusal>()
+const target = shallowRef<Target>()
+const outside = ref(false)
+const place = ref('')
+const reason = ref<TransferReason>('work')
+const contact = ref(CONTACT.map((field) => ({ field, text: '' })))
+
+async function load() {
+  try {
+    own.value = await readOwnTransfers()
+    // Chosen on its card already.
+    if (typeof asked === 'string') {
+      const place = await readPlace(asked)
+      if (place.mayMove) target.value = { id: place.id, name: place.name, kind: place.sort as Target['kind'] }
+    }
+    loading.value = undefined
+  } catch (error) {
+    loading.value = refusalOf(error)
+  }
+}
+async function begin(requestId: string, submit: boolean) {
+  await beginTransfer({
+    requestId,
+    id,
+    submit,
+    target: outside.value ? undefined : target.value!.id,
+    place: place.value.trim() || undefined,
+    reason: reason.value,
+    contact: contact.value,
+  })
+  await router.replace(submit ? `/transfer/${id}` : '/transfer')
+}
+// What is kept is the same case, sent off later.
+const kept = useSubmit((requestId) => begin(requestId, false))
+function keep(event: MouseEvent) {
+  if ((event.target as HTMLButtonElement).form?.reportValidity()) return kept.submit()
+}
+function cancel() {
+  target.value = undefined
+  outside.value = false
+  kept.refusal.value = undefined
+}
+onMounted(load)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('transfer.start') }}</h1>
+    <template v-if="!own">
+      <StateBlock v-if="loading" :refusal="loading" retry @retry="load" />
+      <Loading v-else :rows="5" />
+    </template>
+    <section v-else class="card stack">
+      <p>{{ t(own.registered ? 'transfer.from' : 'transfer.fromOutside', { name: own.nodeName }) }}</p>
+      <h2>{{ t('transfer.whereTo') }}</h2>
+      <TargetPicker @chosen="target = $event" />
+      <button
+        v-if="own.registered"
+        type="button"
+        class="link left"
+        data-testid="target-outside"
+        @click="outside = true"
+      >
+        {{ t('transfer.notHere') }}
+      </button>
+    </section>
+    <FormSheet
+      v-if="own && (target || outside)"
+      :title="t('transfer.confirmTitle')"
+      :confirm="t('transfer.confirm')"
+      testid="transfer-confirm"
+      :fault="kept.refusal.value"
+      :run="(requestId) => begin(requestId, true)"
+      @close="cancel"
+    >
+      <p v-if="target" class="big">
+        <span>{{ own.registered ? own.nodeName : place || t('transfer.outside') }}</span>
+        <span aria-hidden="true"> → </span><span class="sr-only">{{ t('transfer.to') }}</span>
+        <b>{{ target.name }}</b>
+      </p>
+      <label v-if="outside || !own.registered" class="field">
+        <span>{{ t(outside ? 'transfer.placeTo' : 'transfer.placeFrom') }}</span>
+        <input v-model="place" class="input" maxlength="100" :required="outside" data-testid="place" />
+      </label>
+      <fieldset class="field">
+        <legend class="legend">{{ t('transfer.reasonLabel') }}</legend>
+        <div class="choices">
+          <label v-for="it in REASONS" :key="it" class="choice">
+            <input v-model="reason" type="radio" name="reason" :value="it" />
+            <span>{{ t(`transfer.reason.${it}`) }}</span>
+          </label>
+        </div>
+      </fieldset>
+      <fieldset class="field stack">
+        <legend class="legend">{{ t('transfer.contactAsk') }}</legend>
+        <label v-for="line in contact" :key="line.field" class="field">
+          <span>{{ t(`transfer.contact.${line.field}`) }}</span>
+          <input v-model="line.text" class="input" maxlength="100" :data-testid="`contact-${line.field}`" />
+        </label>
+      </fieldset>
+      <p class="small quiet">{{ t('transfer.confirmText') }}</p>
+      <button
+        type="button"
+        class="link left"
+        :aria-busy="kept.busy.value"
+        data-testid="transfer-keep"
+        @click="keep"
+      >
+        {{ t('transfer.keep') }}
+      </button>
+    </FormSheet>
+  </div>
+</template>
+
+<style scoped>
+.left {
+  justify-self: start;
+}
+.big {
+  font-size: 1.1875rem;
+}
+</style>

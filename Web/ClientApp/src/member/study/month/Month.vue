@@ -1,0 +1,253 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue'
+import { fileCorrection, readCorrections, type Correction } from '@/member/registry/data/api'
+import LessonsCard from '@/member/study/lessons/LessonsCard.vue'
+import MyTraining from '@/member/study/training/MyTraining.vue'
+import { get } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import type { MonthEvent, MonthFigure, MonthLine } from '@/shared/api/schema'
+import type { Refusal } from '@/shared/api/wire'
+import Icon from '@/shared/components/Icon.vue'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import { talkPath } from '@/shared/live/ids'
+import { useNotice } from '@/shared/live/useNotice'
+import MistakesCard from './MistakesCard.vue'
+import { monthsBack } from './months'
+
+/** What is filed about the member each month. A figure opens to what stands behind it, and can be disputed with one tap. */
+const { t, date, day, dayOnly, yearMonth } = useFormat()
+const months = monthsBack(Date.now())
+const month = ref<string>()
+const line = shallowRef<MonthLine>()
+const disputes = shallowRef<Correction[]>([])
+const events = shallowRef<MonthEvent[]>()
+const shown = ref<MonthFigure>()
+const refusal = ref<Refusal>()
+
+async function load() {
+  try {
+    const [found, mine] = await Promise.all([get('/api/me/month', { month: month.value }), readCorrections()])
+    line.value = found
+    disputes.value = mine.corrections
+    refusal.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+watch(month, load, { immediate: true })
+useNotice(['correction'], load)
+
+async function open(figure: MonthFigure) {
+  events.value = undefined
+  shown.value = shown.value === figure ? undefined : figure
+  dispute.refusal.value = undefined
+  if (!shown.value) return
+  try {
+    const found = await get('/api/me/month/{figure}', { figure, month: line.value!.month })
+    if (shown.value === figure) events.value = found.events
+  } catch (error) {
+    dispute.refusal.value = refusalOf(error)
+  }
+}
+
+const about = (figure: string) => `${line.value!.month}/${figure}`
+/** The number as it stood when it was disputed. */
+const disputedCount = (figure: string) =>
+  disputes.value.find((it) => it.state === 'open' && it.about.toLowerCase() === about(figure))?.was
+/** The last word on the figure that is open: what was asked one level up comes after what was asked first. */
+const asked = computed(() =>
+  disputes.value
+    .filter((it) => it.state !== 'withdrawn' && it.about.toLowerCase() === about(shown.value ?? ''))
+    .sort((one, other) => other.level - one.level || other.filedAt - one.filedAt)
+    .at(0),
+)
+const late = computed(() => asked.value?.state === 'open' && asked.value.dueAt <= Date.now())
+const may = computed(
+  () => !asked.value || (!asked.value.level && (late.value || asked.value.state !== 'open')),
+)
+const dispute = useSubmit(async (requestId) => {
+  await fileCorrection({ requestId, field: 'figure', about: about(shown.value!) })
+  await load()
+})
+const state = computed(() => {
+  const it = line.value!
+  return it.filed
+    ? t('month.filed')
+    : t(it.freezesAt - Date.now() < 86_400_000 ? 'month.preview' : 'month.running', {
+        t: date(it.freezesAt),
+      })
+})
+</script>
+
+<template>
+  <div class="page with-side">
+    <div class="stack">
+      <h1>{{ t('month.title') }}</h1>
+      <StateBlock v-if="refusal && !line" :refusal="refusal" retry @retry="load" />
+      <Loading v-else-if="!line" :rows="8" />
+      <section v-else class="card stack">
+        <label class="field">
+          <span>{{ t('month.month') }}</span>
+          <select
+            class="input"
+            :value="line.month"
+            data-testid="month"
+            @change="((month = ($event.target as HTMLSelectElement).value), (shown = undefined))"
+          >
+            <option v-for="it in months" :key="it" :value="it">{{ yearMonth(it) }}</option>
+          </select>
+        </label>
+        <RefusalNote :refusal="refusal" />
+        <p v-if="!line.figures.length" class="quiet">{{ t('month.none') }}</p>
+        <template v-else>
+          <p class="small quiet" data-testid="month-state">{{ state }}</p>
+          <ul class="list figure-list">
+            <li v-for="it in line.figures" :key="it.figure">
+              <button
+                type="button"
+                class="figure-row"
+                :aria-expanded="shown === it.figure"
+                :data-testid="`month-${it.figure}`"
+                @click="open(it.figure)"
+              >
+                <span>{{ t(`month.figures.${it.figure}`) }}</span>
+                <b v-if="it.count !== undefined" class="figure">{{ it.count }}</b>
+                <template v-else>
+                  <span class="tag">{{ t('month.checking') }}</span>
+                  <b class="figure">{{ disputedCount(it.figure) }}</b>
+                </template>
+                <Icon name="chevron" />
+              </button>
+              <div v-if="shown === it.figure" class="behind stack">
+                <p v-if="it.figure === 'columns' || it.figure === 'items'" class="small quiet">
+                  {{ t(`month.hints.${it.figure}`) }}
+                </p>
+                <Loading v-if="!events && !dispute.refusal.value" :rows="2" />
+                <p v-else-if="events && !events.length" class="quiet">{{ t('month.events') }}</p>
+                <ul v-else-if="events" class="events" data-testid="month-events">
+                  <li v-for="(event, at) in events" :key="at">
+                    <span class="small quiet">{{ day(Date.parse(event.day)) }}</span>
+                    <RouterLink
+                      v-if="event.title && (event.item || event.gathering)"
+                      class="link"
+                      :to="talkPath(event.item ?? event.gathering!)"
+                      >{{ event.title }}</RouterLink
+                    >
+                    <span v-else-if="event.title">{{ event.title }}</span>
+                    <span v-else-if="event.column">{{ t(`study.columns.${event.column}`) }}</span>
+                  </li>
+                </ul>
+                <p v-if="asked" class="answer small" data-testid="month-asked">
+                  {{
+                    asked.state === 'open'
+                      ? late
+                        ? t('month.late')
+                        : t('month.open', { t: date(asked.dueAt) })
+                      : t(`month.${asked.state}`, { n: asked.wanted })
+                  }}
+                  <template v-if="asked.answer"><br />{{ asked.answer }}</template>
+                </p>
+                <button
+                  v-if="may"
+                  type="button"
+                  class="button slim"
+                  :aria-busy="dispute.busy.value"
+                  data-testid="month-wrong"
+                  @click="dispute.submit"
+                >
+                  {{ t(asked ? 'month.up' : 'month.wrong') }}
+                </button>
+                <RefusalNote :refusal="dispute.refusal.value" />
+              </div>
+            </li>
+          </ul>
+        </template>
+      </section>
+      <MyTraining v-if="line" />
+      <LessonsCard v-if="line" own />
+      <MistakesCard v-if="line" />
+    </div>
+    <div v-if="line?.figures.length" class="stack">
+      <section class="card stack">
+        <h2>{{ t('month.places') }}</h2>
+        <ul class="list">
+          <li v-for="it in line.periods" :key="it.since">
+            <p>{{ it.node }}</p>
+            <p v-if="line.periods.length > 1" class="small quiet">
+              {{
+                t('month.span', { from: dayOnly(Date.parse(it.since)), to: dayOnly(Date.parse(it.until)) })
+              }}
+            </p>
+          </li>
+        </ul>
+        <p class="small quiet">{{ t('month.private') }}</p>
+      </section>
+      <section v-for="it in line.later" :key="it.month" class="card stack" data-testid="month-later">
+        <h2>{{ t('month.later', { month: yearMonth(it.month) }) }}</h2>
+        <p v-for="one in it.figures" :key="one.figure">
+          {{
+            t('month.change', {
+              figure: t(`month.figures.${one.figure}`),
+              n: `${one.count! > 0 ? '+' : ''}${one.count}`,
+            })
+          }}
+        </p>
+      </section>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.figure-list > li {
+  padding: 0;
+}
+.figure-row > :first-child {
+  flex: 1;
+}
+.figure-row[aria-expanded='true'] > svg {
+  transform: rotate(90deg);
+}
+.figure-row {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  width: 100%;
+  min-height: 44px;
+  padding: 8px 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-align: left;
+  cursor: pointer;
+}
+.behind {
+  padding-bottom: 12px;
+  gap: 10px;
+}
+.behind .button {
+  justify-self: start;
+}
+.events {
+  display: grid;
+  gap: 6px;
+  max-height: 20rem;
+  overflow-y: auto;
+}
+.events li {
+  display: grid;
+  grid-template-columns: 7em minmax(0, 1fr);
+  gap: 8px;
+  align-items: baseline;
+}
+.answer {
+  padding: 8px 12px;
+  border-radius: var(--r-m);
+  background: var(--sunken);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import UnitPicker from '@/box/cases/UnitPicker.vue'
+import type { DeskStep, NamedUnit } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+
+/** One step of the desk, with its text. */
+const props = defineProps<{
+  act: NonNullable<DeskStep['act']>
+  sheet: string
+  send: (step: DeskStep) => Promise<unknown>
+}>()
+const emit = defineEmits<{ close: [] }>()
+const text = ref(props.act === 'sheet' ? props.sheet : '')
+const body = ref('')
+const unit = shallowRef<NamedUnit>()
+const run = (requestId: string) =>
+  props.send({ requestId, act: props.act, text: text.value, node: unit.value?.id, body: body.value })
+</script>
+
+<template>
+  <FormSheet
+    :title="$t(`sealed.act.${act}`)"
+    :confirm="$t(`sealed.act.${act}`)"
+    testid="sealed-confirm"
+    :run="run"
+    @close="emit('close')"
+  >
+    <UnitPicker
+      v-if="act === 'passOn'"
+      v-model="body"
+      v-model:unit="unit"
+      :label="$t('sealed.body')"
+      :hint="$t('sealed.bodyLine')"
+      :change="$t('sealed.change')"
+    />
+    <label class="field">
+      <span>{{ $t(`sealed.text.${act}`) }}</span>
+      <textarea
+        v-model="text"
+        class="input"
+        rows="6"
+        maxlength="4000"
+        autocomplete="off"
+        spellcheck="false"
+        :required="!['accept', 'end', 'passOn'].includes(act)"
+        data-testid="sealed-text"
+      />
+    </label>
+    <p class="small quiet">{{ $t(act === 'sheet' ? 'sealed.sheetLine' : 'sealed.toReporter') }}</p>
+  </FormSheet>
+</template>

@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef } from 'vue'
+import { judge, readMatters, type ChatMatter } from '@/member/gatherings/chat/api'
+import { mediaPath } from '@/shared/api/media'
+import { refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Messages of chats below that this officer decides about, and not a word around them. */
+const { t, dayClock } = useFormat()
+const matters = shallowRef<ChatMatter[]>()
+const hiding = shallowRef<ChatMatter>()
+const refusal = ref<Refusal>()
+
+async function load() {
+  try {
+    matters.value = (await readMatters()).matters
+    refusal.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+async function decide(it: ChatMatter, stands: boolean, reason?: string) {
+  await judge(it.chat, it.seq, stands, reason)
+  await load()
+}
+async function stand(it: ChatMatter) {
+  refusal.value = await decide(it, true).then(() => undefined, refusalOf)
+}
+const mediaOf = (it: ChatMatter) => it.pic?.media ?? it.clip?.media ?? it.file?.media
+onMounted(load)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('chat.heading') }}</h1>
+    <p class="quiet">{{ t('chat.note') }}</p>
+    <StateBlock v-if="refusal && !matters" :refusal="refusal" retry @retry="load" />
+    <RefusalNote v-else :refusal="refusal" />
+    <Loading v-if="!matters && !refusal" :rows="4" />
+    <StateBlock v-if="matters && !matters.length" :text="t('chat.nothing')" />
+    <article v-for="it in matters" :key="`${it.chat}/${it.seq}`" class="card stack" data-testid="chat-matter">
+      <p class="small quiet">{{ t('chat.where', { node: it.nodeName, t: dayClock(it.at) }) }}</p>
+      <p>
+        <b>{{ it.name }}</b> {{ it.text }}
+        <a v-if="mediaOf(it)" class="link" :href="mediaPath(mediaOf(it)!)" target="_blank" rel="noopener">{{
+          it.file?.name ?? t(it.clip ? `room.${it.clip.kind}` : 'room.picture')
+        }}</a>
+      </p>
+      <p class="small">
+        {{ it.appeal ? t('chat.appeal', { why: it.appeal }) : t('chat.why', { why: it.reasons.join('；') }) }}
+      </p>
+      <div class="row">
+        <button type="button" class="button" data-testid="chat-stands" @click="stand(it)">
+          {{ t(it.appeal ? 'chat.restore' : 'chat.stands') }}
+        </button>
+        <button type="button" class="button" data-testid="chat-hide" @click="hiding = it">
+          {{ t(it.appeal ? 'chat.keep' : 'room.hide') }}
+        </button>
+      </div>
+    </article>
+    <ConfirmSheet
+      v-if="hiding"
+      :title="t(hiding.appeal ? 'chat.keep' : 'room.hide')"
+      :ask="t(hiding.appeal ? 'chat.keepReason' : 'room.hideReason')"
+      :limit="LIMITS.reason"
+      :confirm="t(hiding.appeal ? 'chat.keep' : 'room.hide')"
+      :run="(reason) => decide(hiding!, false, reason)"
+      @close="hiding = undefined"
+    />
+  </div>
+</template>

@@ -1,0 +1,159 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { useRoute } from 'vue-router'
+import ConnectionLine from '@/shared/components/ConnectionLine.vue'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useWide } from '@/shared/components/useWide'
+import { useFormat } from '@/shared/format/useFormat'
+import TrialLine from '@/member/gatherings/room/TrialLine.vue'
+import TrialOver from '@/member/gatherings/room/TrialOver.vue'
+import Agenda from './Agenda.vue'
+import VotePanel from '@/officer/gatherings/votes/VotePanel.vue'
+import Decide from './Decide.vue'
+import Polls from './Polls.vue'
+import Questions from './Questions.vue'
+import Queue from './Queue.vue'
+import Roll from './Roll.vue'
+import Talk from './Talk.vue'
+import TopLine from './TopLine.vue'
+import { useConsole } from './useConsole'
+
+/** Who leads a gathering has three things side by side: who is here, what is going on, what is said. */
+const props = defineProps<{ id: string }>()
+const Report = defineAsyncComponent(() => import('./Report.vue'))
+const MeetingElection = defineAsyncComponent(() => import('@/officer/elections/MeetingElection.vue'))
+const LifeEvaluation = defineAsyncComponent(() => import('@/member/elections/evaluations/LifeEvaluation.vue'))
+const TABS = ['roster', 'order', 'stream'] as const
+const { t } = useFormat()
+const view = useConsole(props.id)
+const { brief, counts, refusal, room, state, load } = view
+const wide = useWide(1200)
+const live = computed(() => state.value === 'open')
+const over = computed(() => state.value === 'closed' || state.value === 'signed')
+const tab = ref<(typeof TABS)[number]>(useRoute().query.tab === 'order' ? 'order' : 'roster')
+const shows = (it: (typeof TABS)[number]) => wide.value || tab.value === it
+</script>
+
+<template>
+  <div class="frame">
+    <template v-if="!brief || !counts">
+      <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
+      <div v-else :class="wide ? 'panes console' : 'alone'">
+        <div class="pane white"><Loading as="hall" /></div>
+        <template v-if="wide">
+          <div class="pane"><Loading :rows="8" /></div>
+          <div class="pane white"><Loading :rows="8" /></div>
+        </template>
+      </div>
+    </template>
+    <template v-else>
+      <TopLine :view="view" />
+      <ConnectionLine figures :behind="room.behind.value" :catching-up="room.phase.value === 'catchingUp'" />
+      <TrialLine v-if="brief.trial && live" />
+      <TrialOver v-if="brief.trial && !live" />
+      <Report v-else-if="over" :view="view" />
+      <template v-else>
+        <div v-if="!wide" class="tabs" role="tablist">
+          <button
+            v-for="it in TABS"
+            :key="it"
+            type="button"
+            role="tab"
+            :aria-selected="tab === it"
+            :data-testid="`console-tab-${it}`"
+            @click="tab = it"
+          >
+            {{ t(`console.${it}`) }}
+          </button>
+        </div>
+        <div :class="wide ? 'panes console' : 'alone'">
+          <div v-if="shows('roster')" class="pane white"><Roll :view="view" :live="live" /></div>
+          <div v-if="shows('order')" class="pane stack">
+            <Agenda :view="view" :live="live" />
+            <VotePanel
+              v-if="live && room.holdsVotes.value"
+              v-slot="{ chairs, version }"
+              :gathering="id"
+              :room="room"
+            >
+              <MeetingElection
+                v-if="chairs && brief.type === 'branchMeeting'"
+                :gathering="id"
+                :node="brief.node"
+                :version="version"
+              />
+            </VotePanel>
+            <LifeEvaluation v-if="live && brief.type === 'organisationalLife'" :node="brief.node" leads />
+            <Queue v-if="live" :room="room" />
+            <Polls :room="room" :live="live" :over="false" />
+            <Decide v-if="live" :room="room" />
+            <Questions v-if="live" :room="room" :live="live" />
+          </div>
+          <Talk v-if="shows('stream')" class="talk white" :room="room" />
+        </div>
+      </template>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.frame {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+}
+.tabs {
+  flex: none;
+  display: flex;
+  background: var(--surface);
+  border-bottom: 1px solid var(--line);
+}
+.tabs button {
+  flex: auto;
+  min-height: 46px;
+  padding: 0 6px;
+  color: var(--ink-2);
+  border-bottom: 3px solid transparent;
+}
+.tabs [aria-selected='true'] {
+  color: var(--ink);
+  border-color: var(--ink);
+  font-weight: 600;
+}
+.tabs button:focus-visible {
+  outline-offset: -4px;
+}
+.alone {
+  flex: 1;
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  min-height: 0;
+}
+/* Positioned, so that hidden labels inside scroll with it instead of stretching the page. */
+.pane {
+  position: relative;
+  overflow-y: auto;
+  padding: 16px;
+}
+.panes > .pane.stack {
+  display: grid;
+  align-content: start;
+}
+.white {
+  background: var(--surface);
+}
+.pane :deep(h2) {
+  font-size: 0.9375rem;
+}
+.panes > .white:first-child {
+  padding-inline: 24px;
+  border-right: 1px solid var(--line);
+}
+.panes > .talk {
+  display: flex;
+  padding: 0;
+  overflow: hidden;
+  border-left: 1px solid var(--line);
+}
+</style>

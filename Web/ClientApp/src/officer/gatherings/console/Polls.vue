@@ -1,0 +1,125 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { pollExportPath } from '@/shared/api/gatherings'
+import { refusalOf } from '@/shared/api/refusal'
+import type { PollForm, PollView, Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import PollBars from '@/member/gatherings/room/PollBars.vue'
+import PollFacts from '@/member/gatherings/room/PollFacts.vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import Ballots from './Ballots.vue'
+import PollMaker from './PollMaker.vue'
+import { usePolls } from './usePolls'
+
+/** Polls: prepare, put to the room, follow, close, export. */
+const props = defineProps<{ room: RoomView; live: boolean; over: boolean }>()
+const { t } = useFormat()
+const desk = usePolls(props.room)
+const { prepared, polls, refusal } = desk
+const making = ref(false)
+const editing = ref<PollForm>()
+const closing = ref<PollView>()
+const looking = ref<PollView>()
+const failed = ref<Refusal>()
+
+async function attempt(method: string, poll: string) {
+  failed.value = undefined
+  await desk.run(method, poll).catch((error) => (failed.value = refusalOf(error)))
+}
+function make(form?: PollForm) {
+  editing.value = form
+  making.value = true
+}
+</script>
+
+<template>
+  <section class="card stack" data-testid="console-polls">
+    <div class="spread">
+      <h2>{{ t('room.poll.title') }}</h2>
+      <button v-if="!over" type="button" class="button soft slim" data-testid="poll-make" @click="make()">
+        {{ t('console.polls.make') }}
+      </button>
+    </div>
+    <RefusalNote :refusal="failed ?? refusal" />
+    <p v-if="!polls.length && !prepared.length" class="quiet">{{ t('room.poll.none') }}</p>
+    <ul class="list">
+      <li v-for="form in over ? [] : prepared" :key="form.id" class="stack" data-testid="poll-prepared">
+        <p><b>{{ form.title }}</b> <span class="tag">{{ t('console.polls.prepared') }}</span></p>
+        <div class="row">
+          <button
+            v-if="live"
+            type="button"
+            class="button slim"
+            data-testid="poll-open"
+            @click="attempt('OpenPoll', form.id)"
+          >
+            {{ t('console.polls.open') }}
+          </button>
+          <button type="button" class="button slim" @click="make(form)">{{ t('console.polls.edit') }}</button>
+          <button type="button" class="button slim" @click="attempt('DropPoll', form.id)">
+            {{ t('console.polls.drop') }}
+          </button>
+        </div>
+      </li>
+      <li v-for="poll in polls" :key="poll.s" class="stack" data-testid="poll-result">
+        <div class="spread">
+          <h3>{{ poll.poll.title }}</h3>
+          <button
+            v-if="!poll.closed"
+            type="button"
+            class="button soft slim"
+            data-testid="poll-close"
+            @click="closing = poll"
+          >
+            {{ t('console.polls.close') }}
+          </button>
+        </div>
+        <PollBars :form="poll.poll" :counts="poll.counts" :ballots="poll.ballots" :closed="poll.closed" />
+        <PollFacts :form="poll.poll" :ballots="poll.ballots" :eligible="poll.eligible" :closed="poll.closed">
+          <button
+            v-if="!poll.poll.anonymous"
+            type="button"
+            class="link"
+            data-testid="poll-ballots"
+            @click="looking = poll"
+          >
+            {{ t('console.polls.ballots') }}
+          </button>
+          <template v-if="poll.closed">
+            <a
+              v-for="format in ['csv', 'xlsx'] as const"
+              :key="format"
+              class="link"
+              :href="pollExportPath(room.id, poll.poll.id, format)"
+              :data-testid="`poll-${format}`"
+              download
+              >{{ t(format === 'csv' ? 'console.exportCsv' : 'console.exportXlsx') }}</a
+            >
+          </template>
+        </PollFacts>
+      </li>
+    </ul>
+    <PollMaker v-if="making" :desk="desk" :form="editing" :live="live" @close="making = false" />
+    <Ballots v-if="looking" :gathering="room.id" :poll="looking.poll" @close="looking = undefined" />
+    <ConfirmSheet
+      v-if="closing"
+      :title="t('console.polls.close')"
+      :text="t('console.polls.closeAsk')"
+      :confirm="t('console.polls.close')"
+      :run="() => desk.run('ClosePoll', closing!.poll.id)"
+      @close="closing = undefined"
+    />
+  </section>
+</template>
+
+<style scoped>
+h3 {
+  min-width: 0;
+  font-size: 1rem;
+}
+.spread .button {
+  flex: none;
+}
+</style>

@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type Question, type Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { mergedInto, standing } from '@/shared/live/questions'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import AnswerSheet from './AnswerSheet.vue'
+
+/** Questions as officers work on them: merge what is the same, mark what is answered, hide what is out of place. */
+const props = defineProps<{ room: RoomView; live: boolean }>()
+const { t, count } = useFormat()
+const answering = ref<Question>()
+const merging = ref<Question>()
+const hiding = ref<Question>()
+const refusal = ref<Refusal>()
+const questions = computed(() => standing(props.room.questions.value))
+const others = computed(() => questions.value.filter((it) => it.s !== merging.value?.s))
+
+async function merge(into: Question) {
+  refusal.value = undefined
+  try {
+    await props.room.run('MergeQuestion', merging.value!.s, into.s)
+    merging.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+</script>
+
+<template>
+  <section class="card stack" data-testid="console-questions">
+    <h2>{{ t('room.question.title') }}</h2>
+    <p v-if="!questions.length" class="quiet">{{ t('room.question.none') }}</p>
+    <ul class="list">
+      <li v-for="it in questions" :key="it.s" class="stack" data-testid="console-question">
+        <p>{{ it.text }}</p>
+        <p class="small quiet">
+          {{ it.name }} · {{ t('room.question.votes', { n: count(it.votes) }) }}
+          <span v-if="mergedInto(room.questions.value, it.s)">{{
+            t('room.question.mergedCount', { n: mergedInto(room.questions.value, it.s) })
+          }}</span>
+          <span v-if="it.answered" class="tag pine">{{ t('room.question.answered') }}</span>
+        </p>
+        <p v-if="it.answer" class="small">{{ t('room.question.answer', { text: it.answer }) }}</p>
+        <div v-if="live" class="row">
+          <button
+            v-if="!it.answered"
+            type="button"
+            class="button slim"
+            data-testid="question-answer"
+            @click="answering = it"
+          >
+            {{ t('room.question.markAnswered') }}
+          </button>
+          <button
+            v-if="!it.answered && questions.length > 1"
+            type="button"
+            class="button slim"
+            data-testid="question-merge"
+            @click="merging = it"
+          >
+            {{ t('room.question.merge') }}
+          </button>
+          <button type="button" class="button slim" @click="hiding = it">{{ t('act.hide') }}</button>
+        </div>
+      </li>
+    </ul>
+    <AnswerSheet v-if="answering" :room="room" :question="answering" @close="answering = undefined" />
+    <Sheet v-if="merging" :title="t('room.question.mergeTo')" @close="merging = undefined">
+      <p class="quiet">{{ merging.text }}</p>
+      <RefusalNote :refusal="refusal" />
+      <button
+        v-for="it in others"
+        :key="it.s"
+        type="button"
+        class="button wide"
+        data-testid="question-merge-into"
+        @click="merge(it)"
+      >
+        {{ it.text }}
+      </button>
+      <button type="button" class="button wide" @click="merging = undefined">{{ t('act.cancel') }}</button>
+    </Sheet>
+    <ConfirmSheet
+      v-if="hiding"
+      :title="t('room.hide')"
+      :ask="t('room.hideReason')"
+      :limit="LIMITS.reason"
+      :confirm="t('room.hide')"
+      :run="(reason) => room.run('Hide', hiding!.s, reason)"
+      @close="hiding = undefined"
+    />
+  </section>
+</template>

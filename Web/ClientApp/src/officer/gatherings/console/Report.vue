@@ -1,0 +1,78 @@
+<script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
+import { exportPath } from '@/shared/api/gatherings'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import Gists from '@/member/gatherings/agenda/Gists.vue'
+import MinutesPanel from '@/member/gatherings/minutes/MinutesPanel.vue'
+import Figures from './Figures.vue'
+import Flags from './Flags.vue'
+import Polls from './Polls.vue'
+import Proof from './Proof.vue'
+import Questions from './Questions.vue'
+import Roster from './Roster.vue'
+import Split from './Split.vue'
+import type { ConsoleView } from './useConsole'
+
+/** What follows the gathering: the minutes to sign, and how it went in figures. */
+const props = defineProps<{ view: ConsoleView }>()
+const Charts = defineAsyncComponent(() => import('./Charts.vue'))
+const minutes = ref<InstanceType<typeof MinutesPanel>>()
+const { t } = useFormat()
+const { id, brief, counts, timeline, chartsStale, room, roster, state, proceedings, chairing } = props.view
+</script>
+
+<template>
+  <div class="report">
+    <div class="stack">
+      <MinutesPanel v-if="brief" ref="minutes" :brief="{ ...brief, state: state ?? brief.state }" />
+      <div class="stack" data-testid="report-charts">
+        <p v-if="chartsStale" class="small quiet" role="status">{{ t('console.refreshFailed') }}</p>
+        <Charts v-if="timeline" :timeline="timeline" />
+        <StateBlock v-else class="card" :text="t('console.chart.empty')" />
+      </div>
+    </div>
+    <div class="stack">
+      <section v-if="state === 'closed' && proceedings.agenda.length" class="card stack">
+        <h2>{{ t('agenda.title') }}</h2>
+        <Gists :gathering="id" :proceedings="proceedings" all @saved="minutes?.load" />
+      </section>
+      <section v-if="counts" class="card stack">
+        <h2>{{ t('console.figures') }}</h2>
+        <Figures :counts="counts" />
+        <Proof v-if="chairing?.proof" :proof="chairing.proof" />
+        <div class="row">
+          <a class="button slim" :href="exportPath(id, 'csv')" download data-testid="export-csv">{{
+            t('console.exportCsv')
+          }}</a>
+          <a class="button slim" :href="exportPath(id, 'xlsx')" download data-testid="export-xlsx">{{
+            t('console.exportXlsx')
+          }}</a>
+        </div>
+        <Roster :roster="roster" :room="room" :live="false" />
+      </section>
+      <Split v-if="timeline" :rows="timeline.byCategory" />
+      <Flags :room="room" />
+      <Polls :room="room" :live="false" over />
+      <Questions :room="room" :live="false" />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.report {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 16px;
+  align-items: start;
+  padding: 16px;
+  overflow-y: auto;
+}
+@media (min-width: 1100px) {
+  .report {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 28px;
+    padding: 28px;
+  }
+}
+</style>

@@ -1,0 +1,131 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { LIMITS, type Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import Sheet from '@/shared/components/Sheet.vue'
+import type { RoomMessage } from '@/shared/live/roomItem'
+import Composer from '@/member/gatherings/room/Composer.vue'
+import Conversation from '@/member/gatherings/room/Conversation.vue'
+import RulesGate from '@/member/gatherings/room/RulesGate.vue'
+import type { RoomView } from '@/member/gatherings/room/useRoom'
+import Flags from './Flags.vue'
+
+/** The conversation as officers follow it: what was flagged first, and what keeps it in order. */
+const props = defineProps<{ room: RoomView }>()
+const SLOW = [0, 5, 10, 30, 60]
+const { brief, isOpen, slowSeconds, seat } = props.room
+const replyTo = shallowRef<RoomMessage>()
+const asking = ref<'slow' | 'rules'>()
+const refusal = ref<Refusal>()
+
+async function attempt(work: Promise<unknown>) {
+  refusal.value = await work.then(() => undefined, refusalOf)
+  if (!refusal.value) asking.value = undefined
+}
+</script>
+
+<template>
+  <section class="talk" :aria-label="$t('console.stream')">
+    <div class="head">
+      <h2>{{ $t('console.stream') }}</h2>
+      <template v-if="isOpen">
+        <button type="button" class="button bare slim" data-testid="console-slow" @click="asking = 'slow'">
+          {{ slowSeconds ? $t('console.slowNow', { n: slowSeconds }) : $t('console.slow') }}
+        </button>
+        <button type="button" class="button bare slim" data-testid="console-rules" @click="asking = 'rules'">
+          {{ $t('room.rules.title') }}
+        </button>
+      </template>
+    </div>
+    <!-- With many of them it scrolls, also by key. -->
+    <Flags class="flags" :room="room" tabindex="0" />
+    <RefusalNote v-if="!asking" :refusal="refusal" />
+    <Conversation
+      v-if="brief"
+      v-model:reply-to="replyTo"
+      :room="room"
+      :may-reply="isOpen && !!seat?.maySpeak"
+      @refused="refusal = $event"
+    />
+    <div v-if="isOpen" class="say">
+      <!-- Who looks in from above has no seat here. -->
+      <RouterLink v-if="seat && !seat.maySpeak" class="button wide" :to="`/room/${room.id}`">{{
+        $t('console.enterToSpeak')
+      }}</RouterLink>
+      <RulesGate v-else-if="room.mustAccept.value" :room="room" />
+      <Composer
+        v-else
+        :gathering="room.id"
+        :reply-to="replyTo"
+        @sent="replyTo = undefined"
+        @cancel-reply="replyTo = undefined"
+      />
+    </div>
+    <Sheet v-if="asking === 'slow'" :title="$t('console.slow')" @close="asking = undefined">
+      <RefusalNote :refusal="refusal" />
+      <button
+        v-for="seconds in SLOW"
+        :key="seconds"
+        type="button"
+        class="button wide"
+        :aria-pressed="seconds === slowSeconds"
+        @click="attempt(room.run('SlowMode', seconds))"
+      >
+        {{ seconds ? $t('console.seconds', { n: seconds }) : $t('console.slowOff') }}
+      </button>
+    </Sheet>
+    <ConfirmSheet
+      v-if="asking === 'rules'"
+      :title="$t('room.rules.title')"
+      :text="
+        room.rules.value ? $t('room.rules.holds', { text: room.rules.value.text }) : $t('room.rules.note')
+      "
+      :ask="$t('room.rules.write')"
+      :limit="LIMITS.rules"
+      :confirm="$t('room.rules.publish')"
+      :run="(text) => room.run('SetPostingRules', text)"
+      @close="asking = undefined"
+    />
+  </section>
+</template>
+
+<style scoped>
+.talk {
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+}
+.head {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  padding: 8px 10px 4px 20px;
+}
+h2 {
+  flex: 1;
+  font-size: 0.9375rem;
+}
+.bare {
+  padding: 4px 8px;
+  color: var(--ink-2);
+  font-weight: 400;
+}
+.flags {
+  flex: none;
+  max-height: 45%;
+  margin: 4px 12px;
+  overflow-y: auto;
+}
+.say {
+  padding: 8px 12px 12px;
+}
+@media (min-width: 768px) {
+  .talk :deep(.log) {
+    --face: 2rem;
+    padding-inline: 20px 8px;
+    font-size: 0.9375rem;
+  }
+}
+</style>

@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import AgendaEditor from '@/officer/gatherings/summon/AgendaEditor.vue'
+import { post } from '@/shared/api/http'
+import type { AgendaItem, MeetingPlanView, Recurrence } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import NewTime from './NewTime.vue'
+
+/** What an officer can change about a meeting before it opens. */
+const props = defineProps<{ plan: MeetingPlanView; reload: () => Promise<void> }>()
+const { t } = useFormat()
+const { id } = props.plan.brief
+const sheet = ref<string>()
+const actions = computed(() => ['agenda', 'move', ...(props.plan.series.length ? [] : ['repeat']), 'cancel'])
+const items = ref<AgendaItem[]>([])
+const series = ref({ every: 'monthly' as Recurrence, times: 6 })
+const cancellation = ref({ reason: '', following: false })
+
+function open(action: string) {
+  items.value = props.plan.agenda.map((item) => ({ ...item }))
+  sheet.value = action
+}
+const close = () => (sheet.value = undefined)
+const done = () => props.reload().then(close)
+const saveAgenda = () => post('/api/gatherings/{id}/agenda', { items: items.value }, { id }).then(done)
+const repeat = (requestId: string) =>
+  post('/api/gatherings/{id}/series', { requestId, ...series.value }, { id }).then(done)
+const cancel = () => post('/api/gatherings/{id}/cancel', cancellation.value, { id }).then(done)
+</script>
+
+<template>
+  <section class="card stack">
+    <h2>{{ t('plans.arrange.title') }}</h2>
+    <div class="row">
+      <button
+        v-for="it in actions"
+        :key="it"
+        type="button"
+        class="button slim"
+        :data-testid="`arrange-${it}`"
+        @click="open(it)"
+      >
+        {{ t(`plans.arrange.${it}`) }}
+      </button>
+      <RouterLink class="button soft slim" :to="`/console/${id}`">{{ t('now.console') }}</RouterLink>
+    </div>
+    <NewTime v-if="sheet === 'move'" :brief="plan.brief" :place="plan.place" @close="done" />
+    <FormSheet
+      v-else-if="sheet === 'agenda'"
+      :title="t('plans.arrange.agenda')"
+      :confirm="t('act.save')"
+      testid="agenda-save"
+      :run="saveAgenda"
+      @close="close"
+      ><AgendaEditor v-model="items"
+    /></FormSheet>
+    <FormSheet
+      v-else-if="sheet === 'repeat'"
+      :title="t('plans.arrange.repeat')"
+      :confirm="t('act.save')"
+      testid="repeat-save"
+      :run="repeat"
+      @close="close"
+    >
+      <p class="quiet">{{ t('plans.repeat.hint') }}</p>
+      <div class="choices" role="radiogroup" :aria-label="t('plans.arrange.repeat')">
+        <label v-for="it in ['weekly', 'monthly']" :key="it" class="choice"
+          ><input v-model="series.every" type="radio" name="every" :value="it" /><span>{{
+            t(`plans.repeat.${it}`)
+          }}</span></label
+        >
+      </div>
+      <label class="field"
+        ><span>{{ t('plans.repeat.times') }}</span
+        ><input v-model.number="series.times" class="input" type="number" min="2" max="26" required
+      /></label>
+    </FormSheet>
+    <FormSheet
+      v-else-if="sheet === 'cancel'"
+      :title="t('plans.arrange.cancel')"
+      :confirm="t('plans.arrange.cancel')"
+      :cancel="t('nav.back')"
+      testid="cancel-save"
+      :run="cancel"
+      @close="close"
+    >
+      <p class="quiet">{{ t('plans.cancel.hint') }}</p>
+      <label class="field"
+        ><span>{{ t('plans.reason') }}</span
+        ><input v-model="cancellation.reason" class="input" required data-testid="cancel-reason"
+      /></label>
+      <label v-if="plan.series.length" class="row"
+        ><input v-model="cancellation.following" type="checkbox" />{{ t('plans.cancel.following') }}</label
+      >
+    </FormSheet>
+  </section>
+</template>

@@ -1,0 +1,398 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { readChannels, readSummonNodes, summon } from '@/shared/api/gatherings'
+import { get } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import type { AgendaItem, StudyBrief, SummonRequest } from '@/shared/api/schema'
+import { LIMITS, type GatheringType, type Refusal, type SummonNode } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { vFault } from '@/shared/components/faults'
+import Icon from '@/shared/components/Icon.vue'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { fromField, toField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { gatheringId } from '@/shared/live/ids'
+import { useNowStore } from '@/shared/stores/now'
+import { useSession } from '@/shared/stores/session'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useWide } from '@/shared/components/useWide'
+import { settlePool } from '@/officer/services/agencies/settlePool'
+import AgendaEditor from './AgendaEditor.vue'
+import Delegation from './Delegation.vue'
+import Expected from './Expected.vue'
+import KindChoice from './KindChoice.vue'
+import { useOffer } from './useOffer'
+
+const LENGTHS = [15, 30, 45, 60, 90, 120]
+const THEME_DAY_LENGTHS = [...LENGTHS, 240, 480, 720, 1440]
+const DEFAULT_MINUTES = 30
+const LEAD_MS = 30 * 60_000
+/** From so many people on it is asked once more before they are called. */
+const MANY = 100
+
+const { t, term, count, dayClock } = useFormat()
+const beside = useWide(1200)
+const router = useRouter()
+/** A proposal of the service desk comes filled in, and so does a trial. */
+const filled = useRoute().query as { node?: string; topic?: string; pool?: string; trial?: string }
+const now = useNowStore()
+const session = useSession()
+const nodes = shallowRef<SummonNode[]>()
+const loadRefusal = ref<Refusal>()
+// One id for this form: pressing twice, or again after a lost answer, opens one gathering.
+const id = gatheringId()
+
+const nodeId = ref('')
+const subtree = ref(true)
+const type = ref<GatheringType>('flash')
+const tried = ref(filled.trial === '1')
+const topic = ref(filled.topic ?? (tried.value ? t('summon.trialTopic') : ''))
+const minutes = ref(DEFAULT_MINUTES)
+const planned = ref(!!filled.pool)
+const opensAt = ref(toField(serverNow() + LEAD_MS))
+const activists = ref(false)
+const guests = ref(false)
+const place = ref('')
+const recorder = ref('')
+const sms = ref(false)
+const REASONS = ['disaster', 'accident', 'health', 'order'] as const
+const urgent = ref(false)
+const reason = ref<(typeof REASONS)[number]>()
+/** An SMS may follow only where the hub can send one. */
+const canText = ref(false)
+onMounted(() =>
+  readChannels()
+    .then((channels) => (canText.value = channels.includes('sms')))
+    .catch(() => undefined),
+)
+
+const node = computed(() => nodes.value?.find((it) => it.id === nodeId.value))
+/** What members founded holds no trials. */
+const mayTry = computed(() => !/^[vl]-/.test(nodeId.value))
+const trial = computed(() => tried.value && mayTry.value)
+// A trial is a flash gathering that begins now and wakes nobody.
+watch(trial, (on) => {
+  if (!on) return
+  type.value = 'flash'
+  planned.value = sms.value = urgent.value = false
+})
+/** There is a choice only where people belong to the organisation itself and others to those below. */
+const layered = computed(() => !!node.value?.members && node.value.subtreeMembers > node.value.members)
+const below = computed(() => subtree.value || !layered.value)
+const members = computed(() => (below.value ? node.value?.subtreeMembers : node.value?.members) ?? 0)
+
+const offered = useOffer(nodeId, type, below, activists)
+const { offer, kind, preview } = offered
+const mayFlash = computed(() => type.value === 'flash' && !kind.value?.refusal && !trial.value)
+const people = computed(() => preview.value?.invited ?? members.value)
+/** People are called by their post, so their units say more than the organisation does. */
+const ofPosts = computed(() =>
+  ['branchCommittee', 'partyCommittee', 'democraticLife', 'secretaries'].includes(type.value),
+)
+const called = computed(() => {
+  const scope = members.value > (node.value?.members ?? 0) ? 'withBelow' : 'onlyHere'
+  return t(`summon.${kind.value?.hasScope ? scope : 'byKind'}`, { name: node.value?.name ?? '' })
+})
+
+const lengths = computed(() => (type.value === 'themeDay' ? THEME_DAY_LENGTHS : LENGTHS))
+watch(lengths, (next) => {
+  if (!next.includes(minutes.value)) minutes.value = DEFAULT_MINUTES
+})
+const lengthText = (n: number) =>
+  LENGTHS.includes(n) ? t('common.minutes', { n }) : t('summon.hours', { n: n / 60 })
+
+const agenda = shallowRef<AgendaItem[]>([])
+let untouched = agenda.value
+// An agenda that was edited survives a change of kind.
+watch(kind, (next) => {
+  if (agenda.value === untouched || !agenda.value.length) agenda.value = untouched = next?.agenda ?? []
+})
+watch(preview, (next) => next?.names.some((it) => it.member === recorder.value) || (recorder.value = ''))
+const material = shallowRef<StudyBrief[]>()
+onMounted(() =>
+  get('/api/study')
+    .then((week) => (material.value = week.items.filter((it) => it.title)))
+    .catch(() => undefined),
+)
+const groupStudy = computed(
+  () =>
+    type.value === 'flash' &&
+    !trial.value &&
+    nodeId.value.startsWith('b-') &&
+    agenda.value.some((it) => it.study),
+)
+const past = computed(() => planned.value && !(fromField(opensAt.value) > serverNow()))
+
+const said = computed(() => topic.value.trim() || term('type', type.value))
+const submitText = computed(() =>
+  t(trial.value ? 'summon.submitTrial' : 'summon.submit', { n: count(people.value) }),
+)
+
+async function load() {
+  try {
+    nodes.value = await readSummonNodes()
+    const own = nodes.value.find((it) => it.id === (filled.node ?? session.me?.offices[0]?.node))
+    nodeId.value = (own ?? nodes.value[0])?.id ?? ''
+  } catch (error) {
+    loadRefusal.value = refusalOf(error)
+  }
+}
+onMounted(load)
+
+type Call = Omit<SummonRequest, 'id' | 'node' | 'subtree'>
+const wanted = shallowRef<Call>()
+const asking = ref(false)
+async function send() {
+  const brief = await summon({ id, node: nodeId.value, subtree: below.value, ...wanted.value! })
+  now.put(brief)
+  // Where this fails, the proposal stays on the desk and can be put away there.
+  if (filled.pool) await settlePool(filled.pool).catch(() => undefined)
+  await router.replace(brief.state === 'open' ? `/room/${brief.id}` : `/meeting/${brief.id}`)
+}
+const { busy, refusal, submit: sendNow } = useSubmit(send)
+async function call(it: Call) {
+  await offered.settled()
+  wanted.value = it
+  asking.value = people.value >= MANY
+  if (!asking.value) return sendNow()
+}
+const quick = () =>
+  call({
+    type: 'flash',
+    minutes: DEFAULT_MINUTES,
+    topic: t('summon.topicDefault', { name: node.value?.name ?? '' }),
+  })
+function submit() {
+  return call({
+    type: type.value,
+    trial: trial.value || undefined,
+    topic: topic.value.trim(),
+    minutes: minutes.value,
+    activists: activists.value,
+    sms: sms.value,
+    guests: guests.value && kind.value?.takesGuests,
+    place: place.value.trim(),
+    agenda: agenda.value,
+    recorder: recorder.value || undefined,
+    emergency: urgent.value ? reason.value : undefined,
+    opensAt: planned.value ? fromField(opensAt.value) : undefined,
+  })
+}
+</script>
+
+<template>
+  <div class="page with-side">
+    <div class="stack">
+      <header class="spread">
+        <h1>{{ t('summon.title') }}</h1>
+        <button
+          v-if="node"
+          type="button"
+          class="button"
+          :class="{ unseen: !mayFlash }"
+          :aria-busy="busy"
+          data-testid="summon-quick"
+          @click="quick"
+        >
+          <Icon name="now" />{{ t('summon.quick', { n: count(members), minutes: DEFAULT_MINUTES }) }}
+        </button>
+      </header>
+      <template v-if="!nodes">
+        <StateBlock v-if="loadRefusal" :refusal="loadRefusal" retry @retry="load" />
+        <Loading v-else :rows="6" />
+      </template>
+      <StateBlock v-else-if="!nodes.length" :text="t('summon.none')" />
+      <Loading v-else-if="!offer && !offered.refusal.value" :rows="6" />
+      <form v-else class="stack" @submit.prevent="submit">
+        <label v-if="mayTry" class="row check"
+          ><input v-model="tried" type="checkbox" data-testid="summon-trial" />{{ t('summon.trial') }}</label
+        >
+        <p v-if="trial" class="small quiet">{{ t('summon.trialNote') }}</p>
+        <KindChoice v-else-if="offer" v-model="type" :kinds="offer.kinds" />
+        <StateBlock
+          v-if="offered.refusal.value"
+          :refusal="offered.refusal.value"
+          retry
+          @retry="offered.load()"
+        />
+        <div class="field">
+          <label for="node">{{ t('summon.node') }}</label>
+          <select id="node" v-model="nodeId" class="input" data-testid="summon-node">
+            <option v-for="it in nodes" :key="it.id" :value="it.id">{{ it.name }}</option>
+          </select>
+        </div>
+        <fieldset v-if="node && layered && kind?.hasScope">
+          <legend class="legend">{{ t('summon.scope') }}</legend>
+          <div class="choices">
+            <label class="choice">
+              <input v-model="subtree" type="radio" name="scope" :value="true" />
+              <span>{{ t('summon.subtree', { n: count(node.subtreeMembers) }) }}</span>
+            </label>
+            <label class="choice">
+              <input v-model="subtree" type="radio" name="scope" :value="false" />
+              <span>{{ t('summon.alone', { n: count(node.members) }) }}</span>
+            </label>
+          </div>
+        </fieldset>
+        <Expected v-if="preview && !beside" :preview="preview" :with-units="ofPosts" />
+        <div class="field">
+          <label for="topic">{{ t('summon.topic') }}</label>
+          <input
+            id="topic"
+            v-model="topic"
+            class="input"
+            required
+            :placeholder="t('summon.topicHint')"
+            data-testid="summon-topic"
+          />
+          <TooLong :text="topic" :most="LIMITS.topic" />
+        </div>
+        <fieldset>
+          <legend class="legend">{{ t('agenda.title') }}</legend>
+          <AgendaEditor
+            v-model="agenda"
+            :steps="ofPosts && kind?.votes ? kind.agenda : undefined"
+            :material="material"
+          />
+          <p v-if="groupStudy" class="tiny quiet">{{ t('summon.groupStudy') }}</p>
+        </fieldset>
+        <div v-if="agenda.length && preview?.names.length" class="field">
+          <label for="recorder">{{ t('summon.recorder') }}</label>
+          <select id="recorder" v-model="recorder" class="input" data-testid="summon-recorder">
+            <option value="">{{ t('summon.unnamed') }}</option>
+            <option v-for="it in preview.names" :key="it.member" :value="it.member">{{ it.name }}</option>
+          </select>
+        </div>
+        <Delegation
+          v-if="offer"
+          :node="offer.id"
+          :stand-ins="kind?.votes ? offer.standIns : undefined"
+          :centre="offer.centre"
+          @changed="offered.load()"
+        />
+        <div class="field">
+          <label for="place">{{ t('summon.place') }}</label>
+          <input id="place" v-model="place" class="input" data-testid="summon-place" />
+          <TooLong :text="place" :most="LIMITS.topic" />
+        </div>
+        <fieldset>
+          <legend class="legend">{{ t('summon.minutes') }}</legend>
+          <div class="choices">
+            <label v-for="it in lengths" :key="it" class="choice">
+              <input v-model="minutes" type="radio" name="minutes" :value="it" />
+              <span>{{ lengthText(it) }}</span>
+            </label>
+          </div>
+        </fieldset>
+        <fieldset v-if="!trial">
+          <legend class="legend">{{ t('summon.when') }}</legend>
+          <div class="choices">
+            <label v-for="it in [false, true]" :key="String(it)" class="choice">
+              <input v-model="planned" type="radio" name="when" :value="it" />
+              <span>{{ t(it ? 'summon.plan' : 'summon.nowWhen') }}</span>
+            </label>
+          </div>
+        </fieldset>
+        <div v-if="planned" class="field">
+          <label for="opens">{{ t('summon.opensAt') }}</label>
+          <input
+            id="opens"
+            v-model="opensAt"
+            v-fault="past && t('summon.past')"
+            class="input"
+            type="datetime-local"
+            required
+            data-testid="summon-opens-at"
+          />
+        </div>
+        <label v-if="kind?.takesGuests" class="row check"
+          ><input v-model="guests" type="checkbox" data-testid="summon-guests" />{{
+            t('summon.openToGuests')
+          }}</label
+        >
+        <label v-if="kind?.takesActivists" class="row check"
+          ><input v-model="activists" type="checkbox" />{{ t('summon.activists') }}</label
+        >
+        <label v-if="canText && !trial" class="row check"
+          ><input v-model="sms" type="checkbox" data-testid="summon-sms" />{{ t('summon.sms') }}</label
+        >
+        <label v-if="!trial" class="row check"
+          ><input v-model="urgent" type="checkbox" data-testid="summon-emergency" />{{
+            t('summon.emergency')
+          }}</label
+        >
+        <div v-if="urgent" class="field">
+          <label for="why">{{ t('summon.why') }}</label>
+          <select id="why" v-model="reason" class="input" required data-testid="summon-why">
+            <option v-for="it in REASONS" :key="it" :value="it">{{ t(`summon.reason.${it}`) }}</option>
+          </select>
+        </div>
+        <RefusalNote :refusal="refusal" />
+        <button class="button primary" :aria-busy="busy" data-testid="summon-submit">
+          {{ people ? submitText : t('summon.submitPlain') }}
+        </button>
+      </form>
+    </div>
+    <aside v-if="node" class="stack">
+      <template v-if="preview && beside">
+        <h2>{{ t('summon.called') }}</h2>
+        <Expected :preview="preview" :with-units="ofPosts" />
+      </template>
+      <h2>{{ t('summon.read') }}</h2>
+      <div class="card main" data-testid="summon-preview">
+        <p class="running small">
+          {{ t('now.summoned', { who: node.name, kind: term('type', trial ? 'trial' : type) }) }}
+        </p>
+        <h3>{{ said }}</h3>
+        <p class="small quiet">
+          {{ planned && !past ? dayClock(fromField(opensAt)) : t('summon.nowWhen') }} ·
+          {{ lengthText(minutes) }}
+        </p>
+      </div>
+      <ConfirmSheet
+        v-if="asking"
+        :title="t('summon.sure', { n: count(people) })"
+        :text="t('summon.sureLine', { who: called, topic: wanted!.topic })"
+        :confirm="submitText"
+        :run="send"
+        @close="asking = false"
+      />
+    </aside>
+  </div>
+</template>
+
+<style scoped>
+header {
+  flex-wrap: wrap;
+}
+/* It keeps its place, so that the kinds stay under the finger. */
+.unseen {
+  visibility: hidden;
+}
+form {
+  gap: 20px;
+}
+aside h2 {
+  font-size: 0.9375rem;
+}
+aside .card {
+  margin-bottom: 8px;
+}
+legend {
+  padding: 0;
+}
+.check {
+  flex-wrap: nowrap;
+  min-height: 44px;
+}
+.check input {
+  flex: none;
+  width: 20px;
+  height: 20px;
+}
+</style>

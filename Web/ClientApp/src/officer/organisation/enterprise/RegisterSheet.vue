@@ -1,0 +1,100 @@
+<script setup lang="ts">
+import { ref, shallowRef } from 'vue'
+import { useRouter } from 'vue-router'
+import { changeEnterprise, enterpriseId, registerEnterprise, type Enterprise } from './api'
+import { UNIT_KINDS } from '@/officer/supervision/coverage/api'
+import type { NodeKind, TreeNode } from '@/officer/organisation/tree/api'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import NodePicker from '@/officer/organisation/tree/NodePicker.vue'
+
+/** Registers an enterprise, or changes what is on record of one. */
+const props = defineProps<{ enterprise?: Enterprise }>()
+const emit = defineEmits<{ close: []; done: [] }>()
+const COVERS: readonly NodeKind[] = ['committee', 'generalBranch', 'branch', 'jointBranch', 'cluster', 'grid']
+const { t } = useFormat()
+const router = useRouter()
+const id = props.enterprise?.id ?? enterpriseId()
+const name = ref(props.enterprise?.name ?? '')
+const region = ref(props.enterprise?.region ?? '')
+const industry = ref(props.enterprise?.industry ?? '')
+const staff = ref(props.enterprise?.staff ?? 0)
+const kind = ref(props.enterprise?.kind ?? 'company')
+const large = ref(props.enterprise?.large ?? false)
+const node = shallowRef<TreeNode>()
+
+async function submit(requestId: string) {
+  const fields = {
+    requestId,
+    name: name.value.trim(),
+    region: region.value.trim(),
+    industry: industry.value.trim(),
+    staff: Number(staff.value) || 0,
+    kind: kind.value,
+    large: large.value,
+  }
+  if (props.enterprise) {
+    await changeEnterprise(id, 'amend', fields)
+  } else {
+    await registerEnterprise({ ...fields, id, node: node.value!.id })
+    await router.push(`/org/enterprises/${id}`)
+  }
+  emit('done')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="t(props.enterprise ? 'enterprise.amend' : 'enterprise.register')"
+    :confirm="t('act.save')"
+    testid="enterprise-submit"
+    :run="submit"
+    @close="emit('close')"
+  >
+    <label class="field">
+      <span>{{ t('enterprise.field.name') }}</span>
+      <input v-model="name" class="input" maxlength="120" required data-testid="enterprise-name" />
+    </label>
+    <label class="field">
+      <span>{{ t('coverage.kindLabel') }}</span>
+      <select v-model="kind" class="input" data-testid="enterprise-kind">
+        <option v-for="it in UNIT_KINDS" :key="it" :value="it">{{ t(`coverage.kind.${it}`) }}</option>
+      </select>
+    </label>
+    <div class="choices">
+      <label class="choice">
+        <input v-model="large" type="checkbox" data-testid="enterprise-large" />
+        <span>{{ t('coverage.kind.large') }}</span>
+      </label>
+    </div>
+    <div class="pair">
+      <label class="field">
+        <span>{{ t('enterprise.field.region') }}</span>
+        <input v-model="region" class="input" maxlength="30" data-testid="enterprise-region" />
+      </label>
+      <label class="field">
+        <span>{{ t('enterprise.field.industry') }}</span>
+        <input v-model="industry" class="input" maxlength="30" />
+      </label>
+    </div>
+    <label class="field">
+      <span>{{ t('enterprise.field.staff') }}</span>
+      <input v-model="staff" class="input" type="number" min="0" max="10000000" inputmode="numeric" />
+    </label>
+    <NodePicker
+      v-if="!props.enterprise"
+      v-model="node"
+      required
+      :label="t('enterprise.field.node')"
+      :kinds="COVERS"
+    />
+  </FormSheet>
+</template>
+
+<style scoped>
+.pair {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: 12px;
+}
+</style>

@@ -1,0 +1,118 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { changeEnterprise, ruleKey, type EnterprisePage } from './api'
+import { refusalOf } from '@/shared/api/refusal'
+import { foundNode, readPlace, type LineStep, type OrganisationAck } from '@/officer/organisation/tree/api'
+import type { Refusal } from '@/shared/api/wire'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** What the rules suggest, with the rule it follows from; done with one tap and one confirmation. */
+const props = defineProps<{ page: EnterprisePage }>()
+const emit = defineEmits<{ done: [ack: OrganisationAck] }>()
+const { t } = useFormat()
+const suggestion = computed(() => props.page.suggestion)
+const advice = computed(() => suggestion.value.advice)
+const acts = computed(
+  () => props.page.mayChange && ['ownBranch', 'joinJoint', 'foundJoint'].includes(advice.value),
+)
+const open = ref(false)
+const parent = ref<LineStep>()
+const name = ref('')
+const refusal = ref<Refusal>()
+
+async function prepare() {
+  refusal.value = undefined
+  const { enterprise } = props.page
+  try {
+    if (advice.value !== 'joinJoint') {
+      const { line } = await readPlace(enterprise.node)
+      // A branch stands below a committee, a general branch, a cluster or a grid: the nearest on the way up.
+      parent.value = [...line]
+        .reverse()
+        .find((it) => ['committee', 'generalBranch', 'cluster', 'grid'].includes(it.kind))
+      name.value =
+        advice.value === 'ownBranch'
+          ? `${enterprise.name}党支部`
+          : `${enterprise.region || enterprise.name}联合党支部`
+    }
+    open.value = true
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+
+async function run(request: string) {
+  const { enterprise } = props.page
+  const ack =
+    advice.value === 'joinJoint'
+      ? await changeEnterprise(enterprise.id, 'cover', { requestId: request, node: suggestion.value.node })
+      : await foundNode({
+          requestId: request,
+          kind: advice.value === 'ownBranch' ? 'branch' : 'jointBranch',
+          name: name.value.trim(),
+          parent: parent.value?.id ?? '',
+          region: enterprise.region,
+          enterprise: enterprise.id,
+        })
+  open.value = false
+  emit('done', ack)
+}
+
+const button = computed(() =>
+  t(
+    `enterprise.suggestion.${advice.value === 'ownBranch' ? 'foundNow' : advice.value === 'joinJoint' ? 'joinNow' : 'foundJointNow'}`,
+  ),
+)
+</script>
+
+<template>
+  <section class="card stack" data-testid="suggestion" :data-advice="advice" :data-rule="suggestion.rule">
+    <h2>{{ t('enterprise.suggestion.title') }}</h2>
+    <p class="advice">{{ t(`enterprise.suggestion.${advice}`, { name: suggestion.nodeName ?? '' }) }}</p>
+    <p class="small quiet">{{ t(`enterprise.suggestion.rule.${ruleKey(suggestion.rule)}`) }}</p>
+    <ul v-if="suggestion.hints.length" class="small stack">
+      <li v-for="it in suggestion.hints" :key="it">{{ t(`enterprise.suggestion.hint.${it}`) }}</li>
+    </ul>
+    <RefusalNote :refusal="refusal" />
+    <button v-if="acts" type="button" class="button primary" data-testid="suggestion-act" @click="prepare">
+      {{ button }}
+    </button>
+    <FormSheet
+      v-if="open"
+      :title="button"
+      :confirm="button"
+      testid="suggestion-confirm"
+      :run="run"
+      @close="open = false"
+    >
+      <p class="quiet">
+        {{
+          advice === 'joinJoint'
+            ? t('enterprise.suggestion.joinAsk', { name: suggestion.nodeName ?? '' })
+            : t('enterprise.suggestion.foundAsk', {
+                parent: parent?.name ?? '',
+                node: page.enterprise.nodeName,
+              })
+        }}
+      </p>
+      <label v-if="advice !== 'joinJoint'" class="field">
+        <span>{{ t('enterprise.suggestion.name') }}</span>
+        <input v-model="name" class="input" maxlength="120" required data-testid="suggestion-name" />
+      </label>
+    </FormSheet>
+  </section>
+</template>
+
+<style scoped>
+.advice {
+  font-size: 1.1875rem;
+  font-weight: 600;
+}
+.actions {
+  display: grid;
+  grid-template-columns: 1fr 2fr;
+  gap: 10px;
+}
+</style>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { ref, shallowRef, watch } from 'vue'
+import { get } from '@/shared/api/http'
+import { refusalOf } from '@/shared/api/refusal'
+import type { BirthdaysView } from '@/shared/api/schema'
+import type { Refusal } from '@/shared/api/wire'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import NodePicker from '@/officer/organisation/offices/NodePicker.vue'
+import { useDeskNode } from '@/officer/organisation/offices/useDeskNode'
+
+/** Whom the branch congratulates in a month, so that nobody's day is forgotten. */
+const { t, monthOf } = useFormat()
+const desk = useDeskNode()
+const month = ref<number>()
+const page = shallowRef<BirthdaysView>()
+const refusal = ref<Refusal>()
+let asked = 0
+
+async function load() {
+  const mine = ++asked
+  if (!desk.node.value) return
+  try {
+    const found = await get('/api/nodes/{id}/birthdays', { id: desk.node.value, month: month.value })
+    if (mine !== asked) return
+    page.value = found
+    refusal.value = undefined
+  } catch (error) {
+    if (mine === asked) refusal.value = refusalOf(error)
+  }
+}
+watch([desk.node, month], load)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ t('members.birthdays') }}</h1>
+    <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
+    <Loading v-else-if="!desk.nodes.value" />
+    <template v-else>
+      <NodePicker v-model="desk.node.value" :nodes="desk.nodes.value" />
+      <StateBlock v-if="refusal" :refusal="refusal" retry @retry="load" />
+      <Loading v-else-if="!page" :rows="5" />
+      <section v-else class="card stack">
+        <label class="field">
+          <span>{{ t('members.month') }}</span>
+          <select
+            class="input"
+            :value="page.month"
+            data-testid="birthday-month"
+            @change="month = Number(($event.target as HTMLSelectElement).value)"
+          >
+            <option v-for="n in 12" :key="n" :value="n">{{ monthOf(n) }}</option>
+          </select>
+        </label>
+        <p class="small quiet">{{ t('members.noted') }}</p>
+        <p v-if="page.more" class="small">{{ t('development.more') }}</p>
+        <p v-if="!page.birthdays.length" class="quiet">{{ t('members.noBirthdays') }}</p>
+        <ul v-else class="list" data-testid="birthdays">
+          <li v-for="it in page.birthdays" :key="it.member" class="spread">
+            <span
+              ><b>{{ it.name }}</b><br /><span class="small quiet"
+                >{{ it.nodeName }} · {{ it.joined }}</span
+              ></span
+            >
+            <span class="tag">{{ t('members.years', { n: it.years }) }}</span>
+          </li>
+        </ul>
+      </section>
+    </template>
+  </div>
+</template>

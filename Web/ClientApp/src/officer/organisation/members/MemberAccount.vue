@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import type { MemberLine } from '@/member/organisation/rights/api'
+import { get, post } from '@/shared/api/http'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useLoaded } from '@/shared/pages/useLoaded'
+
+/** What on a member's file decides how they sign in. */
+const props = defineProps<{ person: MemberLine }>()
+const id = props.person.member
+const { data, refusal, load } = useLoaded(() => get('/api/members/{id}/account', { id }))
+const typed = ref<string>()
+const removing = ref(false)
+const remove = () => post('/api/members/{id}/factors/remove', {}, { id }).then(() => load())
+
+async function save(requestId: string) {
+  await post('/api/members/{id}/staff-number', { requestId, staffNumber: typed.value ?? '' }, { id })
+  typed.value = undefined
+  await load()
+}
+</script>
+
+<template>
+  <RefusalNote :refusal="refusal" />
+  <template v-if="data">
+    <p v-if="data.department" data-testid="department">
+      <span class="quiet">{{ $t('members.department') }}</span>
+      {{ data.department }}
+    </p>
+    <div class="spread">
+      <p data-testid="staff-number">
+        <span class="quiet">{{ $t('members.staff.title') }}</span>
+        {{ data.staffNumber.text ?? $t('members.staff.none') }}
+      </p>
+      <button
+        v-if="data.mayChange"
+        type="button"
+        class="button slim"
+        data-testid="staff-change"
+        @click="typed = data.staffNumber.text ?? ''"
+      >
+        {{ $t('members.staff.change') }}
+      </button>
+    </div>
+    <p v-if="data.staffNumber.isShared" class="small">{{ $t('members.staff.shared') }}</p>
+    <div v-if="data.hasFactor" class="spread">
+      <p>{{ $t('members.factor.on') }}</p>
+      <button
+        v-if="data.mayChange"
+        type="button"
+        class="button slim"
+        data-testid="factor-remove"
+        @click="removing = true"
+      >
+        {{ $t('members.factor.remove') }}
+      </button>
+    </div>
+  </template>
+  <ConfirmSheet
+    v-if="removing"
+    :title="$t('members.factor.ask', { name: person.name })"
+    :text="`${$t('members.code.check')} ${$t('members.factor.effect')}`"
+    :confirm="$t('members.factor.remove')"
+    :run="remove"
+    @close="removing = false"
+  />
+  <FormSheet
+    v-if="typed !== undefined"
+    :title="$t('members.staff.of', { name: person.name })"
+    :confirm="$t('members.staff.save')"
+    testid="staff-save"
+    :run="save"
+    @close="typed = undefined"
+  >
+    <label class="field">
+      <span>{{ $t('members.staff.title') }}</span>
+      <input v-model="typed" class="input" maxlength="32" autocomplete="off" data-testid="staff-input" />
+    </label>
+    <p class="quiet">{{ $t('members.staff.effect') }}</p>
+  </FormSheet>
+</template>

@@ -1,0 +1,26 @@
+<script setup lang="ts">
+import type { DeskNode } from '@/member/organisation/rights/api'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Chooses the organisation whose files are open. */
+defineProps<{ nodes: DeskNode[] }>()
+const model = defineModel<string>({ required: true })
+const { t, term } = useFormat()
+</script>
+
+<template>
+  <div class="field">
+    <label for="desk-node">{{ t('offices.node') }}</label>
+    <select id="desk-node" v-model="model" class="input" data-testid="desk-node">
+      <option v-for="it in nodes" :key="it.id" :value="it.id">
+        {{ it.name }} · {{ term('kind', it.kind) }}
+      </option>
+    </select>
+  </div>
+</template>
+
+<style scoped>
+.field {
+  max-width: 480px;
+}
+</style>

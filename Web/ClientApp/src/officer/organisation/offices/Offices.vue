@@ -1,0 +1,212 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import {
+  endOffice,
+  readDueOffices,
+  readOffices,
+  type OfficeLine,
+  type Offices,
+} from '@/member/organisation/rights/api'
+import { requestId } from '@/shared/live/ids'
+import type { Refusal } from '@/shared/api/wire'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import Loading from '@/shared/components/Loading.vue'
+import StateBlock from '@/shared/components/StateBlock.vue'
+import { useWide } from '@/shared/components/useWide'
+import { useFormat } from '@/shared/format/useFormat'
+import { useSession } from '@/shared/stores/session'
+import OtherCause from '@/officer/supervision/contacts/OtherCause.vue'
+import AppointSheet from './AppointSheet.vue'
+import NodePicker from './NodePicker.vue'
+import VotePolicy from './VotePolicy.vue'
+import { useDeskNode } from './useDeskNode'
+import { useNodeNotices } from '@/shared/live/useNodeNotices'
+
+/** Who holds which post and when terms end; beside it the one chosen, to be ended. */
+const { t, term, date } = useFormat()
+const session = useSession()
+const desk = useDeskNode()
+const offices = shallowRef<Offices>()
+const due = shallowRef<OfficeLine[]>([])
+const refusal = ref<Refusal>()
+const appointing = ref(false)
+const open = shallowRef<OfficeLine>()
+const wide = useWide(1100)
+/** Where there is room for both, the first is open until another is chosen. */
+const shown = computed(() => open.value ?? (wide.value ? offices.value?.running[0] : undefined))
+const ending = shallowRef<{ line: OfficeLine; request: string }>()
+const mayAppoint = computed(() => !!offices.value?.may.length)
+
+async function load() {
+  if (!desk.node.value) return
+  const id = desk.node.value
+  try {
+    const [read, soon] = await Promise.all([readOffices(id), readDueOffices()])
+    if (id !== desk.node.value) return
+    offices.value = read
+    due.value = soon.lines
+    refusal.value = undefined
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  }
+}
+watch(desk.node, () => {
+  offices.value = open.value = undefined
+  void load()
+})
+useNodeNotices(() => (desk.node.value ? [desk.node.value] : []), ['offices', 'me'], load)
+
+const until = (it: OfficeLine) =>
+  it.until ? t('rights.until', { day: date(it.until) }) : t('rights.noUntil')
+const mayEnd = (line: OfficeLine) =>
+  line.member === session.me?.member || !!offices.value?.may.includes(line.role)
+const otherCause = ref(false)
+const end = async (reason: string) => {
+  const { line, request } = ending.value!
+  await endOffice(line.node, {
+    requestId: request,
+    member: line.member,
+    role: line.role,
+    reason,
+    otherCause: otherCause.value,
+  })
+  open.value = undefined
+  await load()
+}
+</script>
+
+<template>
+  <div class="page split" :class="{ chosen: open }">
+    <div class="stack">
+      <h1>{{ t('offices.title') }}</h1>
+      <StateBlock v-if="desk.refusal.value" :refusal="desk.refusal.value" retry @retry="desk.load" />
+      <Loading v-else-if="!desk.nodes.value" />
+      <template v-else>
+        <NodePicker v-model="desk.node.value" :nodes="desk.nodes.value" />
+        <StateBlock v-if="refusal && !offices" :refusal="refusal" retry @retry="load" />
+        <Loading v-else-if="!offices" />
+        <template v-else>
+          <section class="card stack">
+            <div class="spread">
+              <h2>{{ t('offices.running') }}</h2>
+              <button
+                v-if="mayAppoint"
+                type="button"
+                class="button primary"
+                data-testid="office-appoint"
+                @click="appointing = true"
+              >
+                {{ t('offices.appoint') }}
+              </button>
+            </div>
+            <p v-if="!offices.running.length" class="quiet">{{ t('offices.none') }}</p>
+            <ul class="list">
+              <li v-for="it in offices.running" :key="it.member + it.role + it.since">
+                <button
+                  type="button"
+                  class="line"
+                  :aria-pressed="it === shown"
+                  data-testid="office-line"
+                  :data-role="it.role"
+                  @click="open = it"
+                >
+                  <b>{{ it.name }}</b> <span class="tag">{{ term('role', it.role) }}</span>
+                  <span class="small quiet"
+                    >{{ t(it.elected ? 'offices.elected' : 'offices.appointed') }} · {{ until(it) }}</span
+                  >
+                </button>
+              </li>
+            </ul>
+            <RouterLink class="link" :to="`/org/elections?node=${offices.node}`">{{
+              t('offices.elect')
+            }}</RouterLink>
+          </section>
+          <section class="card stack">
+            <h2>{{ t('offices.due') }}</h2>
+            <p v-if="!due.length" class="quiet">{{ t('offices.noDue') }}</p>
+            <ul class="list">
+              <li v-for="it in due" :key="it.node + it.member + it.role" data-testid="office-due">
+                <p class="spread">
+                  <span>{{ it.name }} · {{ term('role', it.role) }}</span
+                  ><span class="tag ochre">{{ date(it.until!) }}</span>
+                </p>
+                <p class="small quiet">{{ it.nodeName }}</p>
+              </li>
+            </ul>
+          </section>
+          <details v-if="offices.past.length" class="card fold">
+            <summary>{{ t('offices.past', { n: offices.past.length }) }}</summary>
+            <ul class="list">
+              <li v-for="it in offices.past" :key="it.member + it.role + it.since">
+                <p>{{ it.name }} · {{ term('role', it.role) }}</p>
+                <p class="small quiet">
+                  {{ date(it.since) }} – {{ it.until ? date(it.until) : '' }} ·
+                  {{ t(`offices.why.${it.endedWhy ?? 'expired'}`) }}
+                </p>
+              </li>
+            </ul>
+          </details>
+          <VotePolicy :key="offices.node" :node="offices.node" />
+        </template>
+      </template>
+    </div>
+    <div>
+      <section v-if="shown" class="card main stack" data-testid="office">
+        <button type="button" class="link back" @click="open = undefined">{{ t('nav.back') }}</button>
+        <h2>{{ shown.name }}</h2>
+        <p class="row">
+          <span class="tag ink">{{ term('role', shown.role) }}</span>
+          <span class="small quiet">{{ shown.nodeName }}</span>
+        </p>
+        <p>{{ t('offices.since', { day: date(shown.since) }) }} · {{ until(shown) }}</p>
+        <p v-if="shown.reason" class="quiet">{{ t('offices.appointed') }} · {{ shown.reason }}</p>
+        <button
+          v-if="mayEnd(shown)"
+          type="button"
+          class="button"
+          data-testid="office-end"
+          @click="ending = { line: shown, request: requestId() }"
+        >
+          {{ t(shown.member === session.me?.member ? 'offices.resign' : 'offices.dismiss') }}
+        </button>
+      </section>
+      <StateBlock v-else :text="t('offices.choose')" />
+    </div>
+    <AppointSheet v-if="appointing && offices" :offices="offices" @close="appointing = false" @done="load" />
+    <ConfirmSheet
+      v-if="ending"
+      :title="t(ending.line.member === session.me?.member ? 'offices.resign' : 'offices.dismiss')"
+      :text="`${ending.line.name} · ${term('role', ending.line.role)}`"
+      :ask="ending.line.member === session.me?.member ? undefined : t('offices.reason')"
+      :limit="200"
+      :confirm="t('offices.confirm')"
+      :run="end"
+      @close="ending = undefined"
+    >
+      <OtherCause v-model="otherCause" />
+    </ConfirmSheet>
+  </div>
+</template>
+
+<style scoped>
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 8px;
+  width: 100%;
+  min-height: 2.75rem;
+  padding: 0;
+  text-align: left;
+}
+.line .small {
+  flex-basis: 100%;
+}
+.line:hover b {
+  text-decoration: underline;
+}
+.back {
+  justify-self: start;
+}
+</style>

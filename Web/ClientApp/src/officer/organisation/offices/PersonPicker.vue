@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { ref, shallowRef, useTemplateRef } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { findMembers, type MemberLine } from '@/member/organisation/rights/api'
+import type { Refusal } from '@/shared/api/wire'
+import { vFault } from '@/shared/components/faults'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Finds a person of the organisation by name; each look is on record, so nothing is looked up before it is asked for. */
+const props = defineProps<{ node: string }>()
+const model = defineModel<MemberLine | undefined>({ required: true })
+const { t, term } = useFormat()
+const words = ref('')
+const lines = shallowRef<MemberLine[]>()
+const busy = ref(false)
+const refusal = ref<Refusal>()
+
+const field = useTemplateRef<HTMLInputElement>('field')
+async function search() {
+  if (!words.value.trim()) return void field.value!.reportValidity()
+  busy.value = true
+  refusal.value = undefined
+  try {
+    lines.value = (await findMembers(props.node, words.value.trim())).lines
+  } catch (error) {
+    refusal.value = refusalOf(error)
+  } finally {
+    busy.value = false
+  }
+}
+</script>
+
+<template>
+  <div class="field">
+    <label for="person-words">{{ t('offices.person') }}</label>
+    <p v-if="model" class="spread" data-testid="person-chosen">
+      <span><b>{{ model.name }}</b> <span class="small quiet">{{ model.nodeName }}</span></span>
+      <button type="button" class="button slim" @click="model = undefined">
+        {{ t('offices.another') }}
+      </button>
+    </p>
+    <template v-else>
+      <div class="line">
+        <input
+          id="person-words"
+          ref="field"
+          v-model="words"
+          v-fault="t(words.trim() ? 'offices.pick' : 'offices.typeName')"
+          class="input"
+          maxlength="40"
+          data-testid="person-words"
+          @keydown.enter.prevent="search"
+        />
+        <button type="button" class="button" :aria-busy="busy" data-testid="person-search" @click="search">
+          {{ t('find.go') }}
+        </button>
+      </div>
+      <RefusalNote :refusal="refusal" />
+      <p v-if="lines && !lines.length" class="small quiet">{{ t('offices.nobody') }}</p>
+      <ul v-if="lines" class="found">
+        <li v-for="it in lines" :key="it.member">
+          <button type="button" class="person" data-testid="person-found" @click="model = it">
+            <b>{{ it.name }}</b>
+            <span class="small quiet">{{
+              [it.category && term('category', it.category), it.nodeName].filter(Boolean).join(' · ')
+            }}</span>
+          </button>
+        </li>
+      </ul>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.line {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 8px;
+}
+.found {
+  max-height: 40dvh;
+  overflow-y: auto;
+}
+.person {
+  display: grid;
+  width: 100%;
+  min-height: 44px;
+  padding: 6px 4px;
+  text-align: left;
+  border-bottom: 1px solid var(--line);
+}
+</style>

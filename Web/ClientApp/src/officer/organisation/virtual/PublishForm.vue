@@ -1,0 +1,124 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { publishText, type SignedText } from '@/member/organisation/virtual/api'
+import { vFault } from '@/shared/components/faults'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { fromField } from '@/shared/format/time'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** A new version, begun with the words of the last one; shown as it will stand, with whom it concerns, before it is published. */
+const props = defineProps<{ last: SignedText; signers: number }>()
+const emit = defineEmits<{ close: []; done: [] }>()
+const { t, count, date, clock } = useFormat()
+const titleZh = ref(props.last.titleZh)
+const titleEn = ref(props.last.titleEn)
+const textZh = ref(props.last.textZh)
+const textEn = ref(props.last.textEn)
+const from = ref('')
+const review = ref(false)
+const version = props.last.version + 1
+
+const same = computed(
+  () =>
+    titleZh.value === props.last.titleZh &&
+    titleEn.value === props.last.titleEn &&
+    textZh.value === props.last.textZh &&
+    textEn.value === props.last.textEn,
+)
+const at = computed(() => (from.value ? fromField(from.value) : undefined))
+const who = computed(() =>
+  t(props.last.document === 'virtual-rules' ? 'virtual.texts.signRules' : 'virtual.texts.signPledge', {
+    n: count(props.signers),
+  }),
+)
+
+async function publish() {
+  await publishText({
+    document: props.last.document,
+    version,
+    titleZh: titleZh.value,
+    titleEn: titleEn.value,
+    textZh: textZh.value,
+    textEn: textEn.value,
+    effectiveAt: at.value,
+  })
+  review.value = false
+  emit('done')
+}
+</script>
+
+<template>
+  <form class="stack" data-testid="publish-form" @submit.prevent="review = true">
+    <label class="field">
+      <span>{{ t('virtual.texts.titleZh') }}</span>
+      <input v-model="titleZh" class="input" lang="zh-CN" required data-testid="publish-title-zh" />
+    </label>
+    <label class="field">
+      <span>{{ t('virtual.texts.textZh') }}</span>
+      <textarea
+        v-model="textZh"
+        v-fault="same && t('virtual.texts.same')"
+        class="input"
+        rows="8"
+        lang="zh-CN"
+        required
+        data-testid="publish-text-zh"
+      />
+    </label>
+    <label class="field">
+      <span>{{ t('virtual.texts.titleEn') }}</span>
+      <input v-model="titleEn" class="input" lang="en" required data-testid="publish-title-en" />
+    </label>
+    <label class="field">
+      <span>{{ t('virtual.texts.textEn') }}</span>
+      <textarea v-model="textEn" class="input" rows="8" lang="en" required data-testid="publish-text-en" />
+    </label>
+    <label class="field">
+      <span>{{ t('virtual.texts.from') }}</span>
+      <input v-model="from" class="input" type="datetime-local" data-testid="publish-from" />
+      <small class="quiet">{{ t('virtual.texts.fromHint') }}</small>
+    </label>
+    <div class="row">
+      <button class="button primary" data-testid="publish-review">
+        {{ t('virtual.texts.review') }}
+      </button>
+      <button type="button" class="button" @click="emit('close')">{{ t('act.cancel') }}</button>
+    </div>
+  </form>
+  <FormSheet
+    v-if="review"
+    :title="t('virtual.texts.reviewOf', { n: version })"
+    :confirm="t('virtual.texts.confirm', { n: version })"
+    testid="publish-confirm"
+    :cancel="t('virtual.texts.again')"
+    :run="publish"
+    @close="review = false"
+  >
+    <!-- Focus begins at the top: on a phone the first button is below a whole text. -->
+    <p class="who" tabindex="-1" autofocus data-testid="publish-who">
+      {{ at ? t('virtual.texts.coming', { t: `${date(at)} ${clock(at)}` }) : t('virtual.texts.nowInForce')
+      }}<br />
+      {{ who }}
+    </p>
+    <section lang="zh-CN">
+      <h3>{{ titleZh }}</h3>
+      <p v-for="(line, n) in textZh.split('\n')" :key="n">{{ line }}</p>
+    </section>
+    <section lang="en">
+      <h3>{{ titleEn }}</h3>
+      <p v-for="(line, n) in textEn.split('\n')" :key="n">{{ line }}</p>
+    </section>
+  </FormSheet>
+</template>
+
+<style scoped>
+.who {
+  padding: 10px 14px;
+  border-radius: var(--r-m);
+  background: var(--ochre-soft);
+  color: var(--ochre);
+}
+section p {
+  margin-top: 6px;
+}
+</style>

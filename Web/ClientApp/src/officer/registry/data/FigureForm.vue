@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { decideCorrection, readDisputed, type Correction } from '@/member/registry/data/api'
+import HourEvents from '@/member/study/training/HourEvents.vue'
+import { get } from '@/shared/api/http'
+import type { HourFigure, MonthLine } from '@/shared/api/schema'
+import { refusalOf } from '@/shared/api/refusal'
+import type { Refusal } from '@/shared/api/wire'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import TooLong from '@/shared/components/TooLong.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Decides about a disputed figure, with the line that it stands in. */
+const props = defineProps<{ item: Correction; title: string }>()
+const emit = defineEmits<{ close: []; decided: [] }>()
+const REASON_MOST = 500
+const { t } = useFormat()
+const line = shallowRef<MonthLine>()
+const hours = shallowRef<HourFigure>()
+const fault = ref<Refusal>()
+const current = computed(() => hours.value?.hours ?? Number(props.item.was))
+const figure = ref(current.value)
+watch(current, (value) => (figure.value = value))
+const answer = ref('')
+const others = computed(() =>
+  line.value?.figures.filter((it) => !props.item.about.toLowerCase().endsWith(`/${it.figure}`)),
+)
+onMounted(async () => {
+  try {
+    if (props.item.field === 'hours')
+      hours.value = await get('/api/corrections/{id}/hours', { id: props.item.id })
+    else if (props.item.field === 'figure') line.value = await readDisputed(props.item.id)
+  } catch (error) {
+    fault.value = refusalOf(error)
+  }
+})
+async function decide(requestId: string) {
+  const apply = figure.value !== current.value
+  await decideCorrection(props.item.id, requestId, apply, answer.value, apply ? figure.value : undefined)
+  emit('decided')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="title"
+    :confirm="t(figure === current ? 'data.desk.keep' : 'data.desk.apply')"
+    testid="ask-confirm"
+    :fault="fault"
+    :run="decide"
+    @close="emit('close')"
+  >
+    <label class="field">
+      <span>{{ t('data.desk.figure') }}</span>
+      <input
+        v-model.number="figure"
+        class="input"
+        type="number"
+        min="0"
+        max="10000"
+        :step="item.field === 'hours' ? 0.5 : 1"
+        required
+        data-testid="figure"
+      />
+    </label>
+    <label class="field">
+      <span>{{ t('data.desk.figureWhy') }}</span>
+      <textarea v-model="answer" class="input" rows="2" required data-testid="ask-text" />
+      <TooLong :text="answer" :most="REASON_MOST" />
+    </label>
+    <HourEvents v-if="hours" :figure="hours" plain />
+    <section v-if="others" class="stack">
+      <p class="small quiet">{{ t('data.desk.figureLine') }}</p>
+      <ul class="small" data-testid="figure-line">
+        <li v-for="it in others" :key="it.figure" class="spread">
+          <span>{{ t(`month.figures.${it.figure}`) }}</span>
+          <span class="figure">{{ it.count ?? t('month.checking') }}</span>
+        </li>
+      </ul>
+    </section>
+  </FormSheet>
+</template>

@@ -1,0 +1,118 @@
+<script setup lang="ts">
+import { onMounted, ref, shallowRef } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import { acceptDeclaration, find, type DeclarationLine, type Found } from '@/member/organisation/rights/api'
+import type { Category, Refusal, Relation } from '@/shared/api/wire'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Takes a person into a branch, in the standing that the officer has seen proof of. */
+const props = defineProps<{ line: DeclarationLine }>()
+const emit = defineEmits<{ close: []; done: []; answer: [] }>()
+const CATEGORIES: Category[] = ['full', 'probationary', 'candidate', 'activist', 'applicant', 'guest']
+const RELATIONS: Relation[] = ['unknown', 'temporaryLetter', 'pocket']
+const { t, term } = useFormat()
+const words = ref('')
+const branches = shallowRef<Found[]>([])
+const branch = ref('')
+const category = ref<Category>(props.line.category)
+const relation = ref<Relation>('unknown')
+const fault = ref<Refusal>()
+
+let asked = 0
+
+async function search() {
+  const mine = ++asked
+  fault.value = undefined
+  try {
+    const { items } = await find('organisation', words.value.trim(), '')
+    // An earlier search may be answered later; its first branch would be chosen for the person.
+    if (mine !== asked) return
+    branches.value = items.filter((it) => ['branch', 'jointBranch', 'group'].includes(it.sort))
+    branch.value = branches.value[0]?.id ?? ''
+  } catch (error) {
+    if (mine === asked) fault.value = refusalOf(error)
+  }
+}
+
+async function submit(requestId: string) {
+  await acceptDeclaration(props.line.id, {
+    requestId,
+    branch: branch.value,
+    category: category.value,
+    relation: relation.value,
+  })
+  emit('done')
+  emit('close')
+}
+onMounted(search)
+</script>
+
+<template>
+  <FormSheet
+    :title="t('declare.acceptOf', { name: line.name })"
+    :confirm="t('declare.accept')"
+    testid="accept-confirm"
+    foot="wide"
+    :fault="fault"
+    :run="submit"
+    @close="emit('close')"
+  >
+    <p v-if="line.note" class="quiet">{{ line.note }}</p>
+    <div class="field">
+      <label for="accept-words">{{ t('declare.branch') }}</label>
+      <div class="line">
+        <input
+          id="accept-words"
+          v-model="words"
+          class="input"
+          maxlength="60"
+          data-testid="accept-words"
+          @keydown.enter.prevent="search"
+        />
+        <button type="button" class="button" data-testid="accept-search" @click="search">
+          {{ t('find.go') }}
+        </button>
+      </div>
+      <select
+        v-model="branch"
+        class="input"
+        required
+        :aria-label="t('declare.branch')"
+        data-testid="accept-branch"
+      >
+        <option v-for="it in branches" :key="it.id" :value="it.id">
+          {{ it.name }}{{ it.line ? ` · ${it.line}` : '' }}
+        </option>
+      </select>
+    </div>
+    <template v-if="!line.member">
+      <div class="field">
+        <label for="accept-category">{{ t('declare.category') }}</label>
+        <select id="accept-category" v-model="category" class="input">
+          <option v-for="it in CATEGORIES" :key="it" :value="it">{{ term('category', it) }}</option>
+        </select>
+      </div>
+      <div class="field">
+        <label for="accept-relation">{{ t('declare.relation') }}</label>
+        <select id="accept-relation" v-model="relation" class="input">
+          <option v-for="it in RELATIONS" :key="it" :value="it">{{ term('relation', it) }}</option>
+        </select>
+        <p class="small quiet">{{ t('declare.relationLine') }}</p>
+      </div>
+    </template>
+    <template #also>
+      <button type="button" class="button wide" data-testid="declaration-answer" @click="emit('answer')">
+        {{ t('declare.answerOnly') }}
+      </button>
+    </template>
+  </FormSheet>
+</template>
+
+<style scoped>
+.line {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 8px;
+}
+</style>

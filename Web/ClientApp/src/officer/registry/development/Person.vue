@@ -1,0 +1,189 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowRef, watch } from 'vue'
+import { refusalOf } from '@/shared/api/refusal'
+import {
+  readFile,
+  takeStep,
+  type DevelopmentFile,
+  type DevelopmentLine,
+  type Step,
+} from '@/member/organisation/rights/api'
+import type { PaperHistory, PastVote } from '@/shared/api/schema'
+import type { Refusal } from '@/shared/api/wire'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import FileSteps from '@/member/registry/development/FileSteps.vue'
+import NumberFields from '@/member/gatherings/votes/NumberFields.vue'
+import Review from './Review.vue'
+
+/** One person's file: what was done, and the next step with its day and evidence. */
+const props = defineProps<{ line: DevelopmentLine; today: string }>()
+const emit = defineEmits<{ close: []; done: [] }>()
+const NEXT: Record<string, Step[]> = {
+  applicant: ['activist', 'ended'],
+  activist: ['candidate', 'steppedBack', 'ended'],
+  candidate: ['admitted', 'steppedBack', 'ended'],
+  probationary: ['converted', 'extended', 'ended'],
+}
+const COUNTS = ['base', 'present', 'ayes'] as const
+const { t, term } = useFormat()
+const file = shallowRef<DevelopmentFile>()
+const needsVote = (it: Step) =>
+  it === 'admitted' || (props.line.stage === 'probationary' && it !== 'recorded')
+/** Steps that need a vote appear only when the approving committee enters history from paper. */
+const history = ref(false)
+const steps = computed(() => {
+  const all: Step[] = [...(props.line.since ? [] : ['recorded' as const]), ...(NEXT[props.line.stage] ?? [])]
+  return all.filter((it) => needsVote(it) === history.value)
+})
+const paper = ref({ branch: {} as Partial<PastVote>, committee: {} as Partial<PastVote>, approvedOn: '' })
+const step = ref<Step>(steps.value[0] ?? 'ended')
+const day = ref(props.today)
+const evidence = ref('')
+const reason = ref('')
+const months = ref(6)
+const fault = ref<Refusal>()
+const needsReason = computed(() => ['extended', 'steppedBack', 'ended'].includes(step.value))
+const forAbove = computed(() => file.value?.above === false && props.line.stage === 'probationary')
+watch(steps, ([first]) => (step.value = first ?? 'ended'))
+
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  await takeStep(props.line.member, {
+    requestId,
+    step: step.value,
+    day: day.value,
+    evidence: evidence.value.trim(),
+    reason: needsReason.value ? reason.value.trim() : '',
+    months: step.value === 'extended' ? months.value : 0,
+    paper: history.value ? (paper.value as PaperHistory) : undefined,
+  })
+  emit('done')
+})
+async function load() {
+  try {
+    file.value = await readFile(props.line.member)
+  } catch (error) {
+    fault.value = refusalOf(error)
+  }
+}
+onMounted(load)
+</script>
+
+<template>
+  <div class="card main stack">
+    <button type="button" class="link back" @click="emit('close')">{{ t('nav.back') }}</button>
+    <h2>{{ line.name }}</h2>
+    <p class="row">
+      <span class="tag ink">{{ term('category', line.stage) }}</span>
+      <span class="small quiet">{{ line.nodeName }}</span>
+    </p>
+    <template v-if="file">
+      <FileSteps :file="file" />
+      <Review :file="file" :today="today" @changed="load" />
+      <template v-if="NEXT[line.stage]?.some(needsVote)">
+        <p class="small quiet" data-testid="step-by-vote">{{ t('development.byVote') }}</p>
+        <button
+          v-if="file.approver && !line.approveBy"
+          type="button"
+          class="button slim"
+          :aria-pressed="history"
+          data-testid="step-history"
+          @click="history = !history"
+        >
+          {{ t('development.history') }}
+        </button>
+      </template>
+    </template>
+    <RefusalNote :refusal="fault" />
+    <form v-if="steps.length" class="stack" @submit.prevent="submit" @input="renew">
+      <div class="field">
+        <label for="step">{{ t('development.step') }}</label>
+        <select id="step" v-model="step" class="input" data-testid="step">
+          <option v-for="it in steps" :key="it" :value="it">{{ t(`development.steps.${it}`) }}</option>
+        </select>
+        <p v-if="forAbove" class="small quiet" data-testid="step-above">{{ t('development.above') }}</p>
+      </div>
+      <div class="field">
+        <label for="step-day">{{ t(history ? 'development.branchDay' : 'development.day') }}</label>
+        <input
+          id="step-day"
+          v-model="day"
+          class="input"
+          type="date"
+          :max="today"
+          required
+          data-testid="step-day"
+        />
+      </div>
+      <div class="field">
+        <label for="step-evidence">{{ t('development.evidence') }}</label>
+        <input
+          id="step-evidence"
+          v-model="evidence"
+          class="input"
+          maxlength="200"
+          :placeholder="t('development.evidenceHint')"
+          data-testid="step-evidence"
+        />
+      </div>
+      <div v-if="step === 'extended'" class="field">
+        <label for="step-months">{{ t('development.extension') }}</label>
+        <input
+          id="step-months"
+          v-model.number="months"
+          class="input"
+          type="number"
+          min="6"
+          max="12"
+          data-testid="step-months"
+        />
+      </div>
+      <div v-if="needsReason" class="field">
+        <label for="step-reason">{{ t('development.reason') }}</label>
+        <input id="step-reason" v-model="reason" class="input" maxlength="200" data-testid="step-reason" />
+      </div>
+      <template v-if="history">
+        <NumberFields
+          v-model="paper.branch"
+          :legend="t('development.branchVote')"
+          :names="COUNTS"
+          testid="paper-branch"
+        />
+        <NumberFields
+          v-model="paper.committee"
+          :legend="t('development.committeeVote')"
+          :names="COUNTS"
+          testid="paper-committee"
+        />
+        <label class="field">
+          <span>{{ t('development.approvedOn') }}</span>
+          <input
+            v-model="paper.approvedOn"
+            class="input"
+            type="date"
+            :min="day"
+            :max="today"
+            required
+            data-testid="paper-approved"
+          />
+        </label>
+      </template>
+      <RefusalNote :refusal="refusal" />
+      <button
+        class="button primary"
+        :aria-busy="busy"
+        :disabled="busy || forAbove"
+        data-testid="step-confirm"
+      >
+        {{ t('development.take') }}
+      </button>
+    </form>
+  </div>
+</template>
+
+<style scoped>
+.back {
+  justify-self: start;
+}
+</style>

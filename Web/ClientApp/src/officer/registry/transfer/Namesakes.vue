@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import Lines from '@/officer/supervision/coverage/Lines.vue'
+import { get, post } from '@/shared/api/http'
+import type { Namesake } from '@/shared/api/schema'
+import ConfirmSheet from '@/shared/components/ConfirmSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { requestId } from '@/shared/live/ids'
+import { useList } from '@/shared/pages/useList'
+
+/** Members who share name and phone with somebody on another roster. */
+const props = defineProps<{ node: string }>()
+const { t, term } = useFormat()
+const lines = useList((_, after) => get('/api/transfers/pocket/namesakes', { node: props.node, after }))
+const asked = shallowRef<Namesake>()
+const tellApart = () =>
+  post('/api/members/{id}/apart', { requestId: requestId() }, { id: asked.value!.member! }).then(lines.load)
+</script>
+
+<template>
+  <p class="small quiet">{{ t('transfer.namesake.lead') }}</p>
+  <Lines :list="lines" :empty="t('transfer.namesake.none')" :heading="(it) => it.nodeName">
+    <template #default="{ it }">
+      <strong>{{ it.name ?? t('transfer.pocketHidden') }}</strong>
+      <p class="small quiet">
+        {{ term('relation', it.relation) }} ·
+        {{
+          it.otherNodeName
+            ? t('transfer.namesake.also', { name: it.otherNodeName })
+            : t('transfer.namesake.elsewhere')
+        }}
+      </p>
+    </template>
+    <template #act="{ it }">
+      <button v-if="it.member" type="button" class="button slim" @click="asked = it">
+        {{ t('transfer.namesake.apart') }}<span class="sr-only">{{ it.name }}</span>
+      </button>
+    </template>
+  </Lines>
+  <ConfirmSheet
+    v-if="asked"
+    :title="asked.name ?? ''"
+    :text="t('transfer.namesake.ask')"
+    :confirm="t('transfer.namesake.apart')"
+    :run="tellApart"
+    @close="asked = undefined"
+  />
+</template>

@@ -1,0 +1,213 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue'
+import {
+  invite,
+  readPocketPeople,
+  type Pocket,
+  type PocketLine,
+  type PocketRelation,
+} from '@/member/registry/transfer/api'
+import Act from '@/officer/supervision/coverage/Act.vue'
+import { refusalOf } from '@/shared/api/refusal'
+import type { Refusal } from '@/shared/api/wire'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import InviteSheet from './InviteSheet.vue'
+import SeekSheet from './SeekSheet.vue'
+
+/** Members whose relation is not registered, longest first, with what the hub knows of their letter and of visits. */
+const props = defineProps<{ pocket: Pocket }>()
+const emit = defineEmits<{ changed: [] }>()
+const { t, term, count, date } = useFormat()
+const relation = ref<PocketRelation>()
+const lines = shallowRef<PocketLine[]>([])
+const next = ref<string>()
+const busy = ref(false)
+const refusal = ref<Refusal>()
+const seeking = shallowRef<PocketLine>()
+const inviting = shallowRef<PocketLine>()
+const choices = computed(() => [
+  { relation: undefined, people: props.pocket.elsewhere },
+  ...props.pocket.relations,
+])
+let latest = 0
+
+/** `least`: as many lines as were open, so that the one that was worked on stays in sight. */
+async function load(more = false, least = 0) {
+  const mine = ++latest
+  busy.value = true
+  try {
+    const read = more ? [...lines.value] : []
+    let after = more ? next.value : undefined
+    do {
+      const page = await readPocketPeople(props.pocket.node, relation.value, after)
+      if (mine !== latest) return
+      read.push(...page.lines)
+      after = page.next
+    } while (after && read.length < least)
+    lines.value = read
+    next.value = after
+    refusal.value = undefined
+  } catch (error) {
+    if (mine === latest) refusal.value = refusalOf(error)
+  } finally {
+    if (mine === latest) busy.value = false
+  }
+}
+watch(
+  () => props.pocket,
+  (it) => {
+    if (relation.value || lines.value.length > it.lines.length) return void load(false, lines.value.length)
+    lines.value = it.lines
+    next.value = it.next
+  },
+  { immediate: true },
+)
+watch(relation, () => load())
+
+const letterOf = (it: PocketLine) =>
+  [
+    it.letterNumber && t('transfer.letterIs', { n: it.letterNumber }),
+    it.issuedAt && t('transfer.issuedOn', { t: date(it.issuedAt) }),
+    it.letterUntil &&
+      t(it.letterUntil < props.pocket.at ? 'transfer.letterOver' : 'transfer.letterValid', {
+        t: date(it.letterUntil),
+      }),
+    it.state && t(`transfer.state.${it.state}`),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+const visitsOf = (it: PocketLine) =>
+  it.sought && it.soughtAt
+    ? [
+        t('transfer.soughtTimes', { n: it.sought }),
+        `${t('transfer.soughtLast', { t: date(it.soughtAt) })} ${it.soughtBy}`,
+        t(`transfer.way.${it.way}`),
+        it.restsUntil && t('transfer.invite.rests', { t: date(it.restsUntil) }),
+      ]
+        .filter(Boolean)
+        .join(' · ')
+    : t('transfer.notSought')
+/** After a refusal too: the line then says who was first. */
+const inviteNow = (member: string, requestId: string) =>
+  invite(member, requestId).finally(() => emit('changed'))
+function sought() {
+  seeking.value = inviting.value = undefined
+  emit('changed')
+}
+</script>
+
+<template>
+  <section class="card stack" data-testid="pocket-people">
+    <div class="row spread">
+      <h2>{{ t('transfer.pocketList') }}</h2>
+      <RouterLink v-if="pocket.elsewhere" class="link small" to="/census">{{
+        t('transfer.pocketCensus')
+      }}</RouterLink>
+    </div>
+    <div class="choices" role="group" :aria-label="t('transfer.pocketList')">
+      <label v-for="it in choices" :key="it.relation ?? ''" class="choice">
+        <input
+          v-model="relation"
+          type="radio"
+          name="relation"
+          :value="it.relation"
+          :data-testid="`pocket-of-${it.relation ?? 'all'}`"
+        />
+        <span
+          >{{ it.relation ? term('relation', it.relation) : t('transfer.pocketEvery') }}
+          {{ count(it.people) }}</span
+        >
+      </label>
+    </div>
+    <RefusalNote :refusal="refusal" />
+    <p v-if="!lines.length && !busy" class="quiet">{{ t('transfer.pocketNone') }}</p>
+    <ul class="list">
+      <li v-for="(it, at) in lines" :key="it.member ?? at" class="line" data-testid="pocket-person">
+        <div>
+          <p class="row">
+            <strong v-if="it.name">{{ it.name }}</strong>
+            <span v-else class="quiet">{{ t('transfer.pocketHidden') }}</span>
+            <span class="tag">{{ term('relation', it.relation) }}</span>
+            <span class="tag">{{ t('transfer.daysAgo', { n: count(it.days) }) }}</span>
+            <span v-if="it.namesake" class="tag ink">{{ t('transfer.lists.namesakes') }}</span>
+          </p>
+          <p class="small">{{ it.nodeName }} · {{ t('transfer.pocketSince', { t: date(it.since) }) }}</p>
+          <p v-if="letterOf(it)" class="small">{{ letterOf(it) }}</p>
+          <p v-if="it.member" class="small quiet">{{ visitsOf(it) }}</p>
+          <p v-if="it.answer" class="small">
+            {{ t(`transfer.invite.answer.${it.answer}`) }} {{ it.answerPlace }}
+          </p>
+        </div>
+        <div class="row">
+          <template v-if="it.member && !it.restsUntil && (!it.state || it.state === 'expired')">
+            <Act
+              v-if="it.inBranch"
+              :word="t('transfer.invite.send')"
+              :about="it.name"
+              testid="pocket-invite"
+              :run="(id) => inviteNow(it.member!, id)"
+            />
+            <button v-else type="button" class="button slim" @click="inviting = it">
+              {{ t('transfer.invite.send') }}
+            </button>
+          </template>
+          <RouterLink
+            v-if="it.transfer"
+            class="button slim"
+            :to="`/transfer/${it.transfer}`"
+            data-testid="pocket-case"
+            >{{ t('transfer.pocketCase') }}</RouterLink
+          >
+          <button
+            v-else-if="it.member && !it.restsUntil"
+            type="button"
+            class="button slim"
+            data-testid="pocket-seek"
+            @click="seeking = it"
+          >
+            {{ t('transfer.reach') }}
+          </button>
+        </div>
+      </li>
+    </ul>
+    <button
+      v-if="next"
+      type="button"
+      class="button"
+      :disabled="busy"
+      data-testid="pocket-more"
+      @click="load(true)"
+    >
+      {{ t('transfer.pocketMore') }}
+    </button>
+    <InviteSheet
+      v-if="inviting?.member"
+      :member="inviting.member"
+      :name="inviting.name ?? ''"
+      @close="inviting = undefined"
+      @done="sought"
+    />
+    <SeekSheet
+      v-if="seeking?.member"
+      :member="seeking.member"
+      :name="seeking.name ?? ''"
+      @close="seeking = undefined"
+      @done="sought"
+    />
+  </section>
+</template>
+
+<style scoped>
+.line {
+  display: grid;
+  gap: 8px 12px;
+  justify-items: start;
+  align-items: center;
+}
+@media (min-width: 768px) {
+  .line {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+}
+</style>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { noteOutreach, WAYS, type Way } from '@/member/registry/transfer/api'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** Somebody was sought: how, and what came of it. */
+const props = defineProps<{ member: string; name: string }>()
+const emit = defineEmits<{ close: []; done: [] }>()
+const { t } = useFormat()
+const way = ref<Way>('visit')
+const note = ref('')
+
+async function save(requestId: string) {
+  await noteOutreach(props.member, requestId, way.value, note.value)
+  emit('done')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="`${t('transfer.reach')} · ${name}`"
+    :confirm="t('act.save')"
+    testid="seek-save"
+    :run="save"
+    @close="emit('close')"
+  >
+    <fieldset class="field">
+      <legend class="legend">{{ t('transfer.reachWay') }}</legend>
+      <div class="choices">
+        <label v-for="it in WAYS" :key="it" class="choice">
+          <input v-model="way" type="radio" name="way" :value="it" />
+          <span>{{ t(`transfer.way.${it}`) }}</span>
+        </label>
+      </div>
+    </fieldset>
+    <label class="field">
+      <span>{{ t('transfer.reachNote') }}</span>
+      <textarea v-model="note" class="input" rows="3" maxlength="200" data-testid="seek-note" />
+    </label>
+  </FormSheet>
+</template>

@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { reactive } from 'vue'
+import { usualHours } from '@/later/services/rota/hours'
+import HoursFields from '@/later/services/rota/HoursFields.vue'
+import { post } from '@/shared/api/http'
+import type { DutyBoard } from '@/shared/api/schema'
+import FormSheet from '@/shared/components/FormSheet.vue'
+
+const props = defineProps<{ board: DutyBoard; reload: () => Promise<unknown> }>()
+const emit = defineEmits<{ close: [] }>()
+const { id, version, rota } = props.board
+const plan = reactive({ weekdays: [...(rota?.weekdays ?? [2, 4])], hours: usualHours(props.board) })
+
+async function send(requestId: string) {
+  await post('/api/nodes/{id}/rota', { requestId, version, plan }, { id }).finally(props.reload)
+  emit('close')
+}
+</script>
+
+<template>
+  <FormSheet
+    :title="$t('rota.plan')"
+    :confirm="$t('act.save')"
+    testid="rota-save"
+    :run="send"
+    @close="emit('close')"
+  >
+    <fieldset>
+      <legend class="legend">{{ $t('rota.weekdays') }}</legend>
+      <div class="choices">
+        <label v-for="it in [1, 2, 3, 4, 5, 6, 0]" :key="it" class="choice"
+          ><input v-model="plan.weekdays" type="checkbox" :value="it" /><span>{{
+            $t(`rota.weekday.${it}`)
+          }}</span></label
+        >
+      </div>
+    </fieldset>
+    <HoursFields v-model="plan.hours" />
+    <p class="small quiet">{{ $t('rota.planRule') }}</p>
+  </FormSheet>
+</template>

@@ -1,0 +1,173 @@
+<script setup lang="ts">
+import { computed, onUnmounted, ref } from 'vue'
+import { useRouter } from 'vue-router'
+import ClassFacts from '@/member/study/training/ClassFacts.vue'
+import Pending from '@/shared/pages/Pending.vue'
+import { useAction, useResource } from '@/shared/pages/requests'
+import { get, post } from '@/shared/api/http'
+import FormSheet from '@/shared/components/FormSheet.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useFormat } from '@/shared/format/useFormat'
+import { serverNow } from '@/shared/live/clock'
+import { useNotice } from '@/shared/live/useNotice'
+import ParticipantList from './ParticipantList.vue'
+
+/** One class for its organiser: places, waiting list, the code for the hall, certificates. */
+const props = defineProps<{ id: string }>()
+const { t, clock, dayClock } = useFormat()
+const router = useRouter()
+const at = { id: props.id }
+const { data, refusal, load } = useResource(() => get('/api/training/classes/{id}/desk', at))
+const { act, busy, fault } = useAction(load)
+const places = ref<number>()
+const reason = ref<string>()
+const isDraft = computed(() => data.value?.brief.state === 'draft')
+const isOpen = computed(
+  () => data.value?.brief.state === 'open' && serverNow() < (data.value.brief.endsAt ?? Infinity),
+)
+const cancelWord = computed(() =>
+  t(`training.desk.${isDraft.value ? 'delete' : data.value?.plan.online ? 'close' : 'cancel'}`),
+)
+
+// A whole hall checks in at once, and every load of the list is audited.
+const RELOAD_MS = 2_000
+let reload: ReturnType<typeof setTimeout> | undefined
+function loadSoon() {
+  reload ??= setTimeout(() => {
+    reload = undefined
+    void load()
+  }, RELOAD_MS)
+}
+useNotice(['class-desk'], loadSoon, () => props.id)
+onUnmounted(() => clearTimeout(reload))
+
+const open = () =>
+  busy.value || act((requestId) => post('/api/training/classes/{id}/open', { requestId }, at))
+async function resize(requestId: string) {
+  await post('/api/training/classes/{id}/places', { requestId, places: places.value! }, at)
+  await load()
+  places.value = undefined
+}
+async function cancel(requestId: string) {
+  await post('/api/training/classes/{id}/cancel', { requestId, reason: reason.value! }, at)
+  await router.replace('/org/classes')
+}
+</script>
+
+<template>
+  <div class="page with-side">
+    <div class="stack">
+      <p>
+        <RouterLink class="link" to="/org/classes">‹ {{ t('training.desk.title') }}</RouterLink>
+      </p>
+      <Pending v-if="!data" :refusal="refusal" @retry="load" />
+      <template v-else>
+        <h1>{{ data.plan.title }}</h1>
+        <p class="row quiet">
+          <span class="tag" data-testid="class-state">{{
+            t(`training.status.${data.brief.state === 'open' && !isOpen ? 'over' : data.brief.state}`)
+          }}</span>
+          <span v-if="data.plan.online">{{ t('training.hours.count', { n: data.plan.hours }) }}</span>
+          <span v-else>{{ t('training.taken', { n: data.brief.placed, of: data.brief.places }) }}</span>
+          {{ data.cancelReason }}
+        </p>
+        <p class="row">
+          <button
+            v-if="isDraft"
+            type="button"
+            class="button primary"
+            :aria-busy="busy"
+            data-testid="class-open"
+            @click="open"
+          >
+            {{ t(data.plan.online ? 'training.desk.publish' : 'training.desk.open') }}
+          </button>
+          <template v-if="isOpen && !data.plan.online">
+            <RouterLink class="button primary" :to="`/org/classes/${id}/code`" target="_blank">{{
+              t('training.desk.hall')
+            }}</RouterLink>
+            <button
+              type="button"
+              class="button"
+              data-testid="class-places"
+              @click="places = data.plan.places"
+            >
+              {{ t('training.desk.places') }}
+            </button>
+          </template>
+          <RouterLink
+            v-if="data.editable"
+            class="button"
+            :to="`/org/classes/edit/${id}`"
+            data-testid="class-edit"
+            >{{ t('training.desk.edit') }}</RouterLink
+          >
+          <button
+            v-if="data.editable || (isOpen && data.plan.online)"
+            type="button"
+            class="button soft"
+            @click="reason = ''"
+          >
+            {{ cancelWord }}
+          </button>
+        </p>
+        <RefusalNote :refusal="fault ?? refusal" />
+        <ClassFacts v-if="isDraft || data.plan.online" :plan="data.plan" :base-name="data.baseName" />
+        <ParticipantList v-else :desk="data" :is-open="isOpen" :reload="load" />
+        <FormSheet
+          v-if="places !== undefined"
+          :title="t('training.desk.places')"
+          :confirm="t('act.save')"
+          testid="places-save"
+          :run="resize"
+          @close="places = undefined"
+        >
+          <label class="field"
+            ><span>{{ t('training.fields.places') }}</span
+            ><input
+              v-model.number="places"
+              class="input"
+              type="number"
+              :min="data.brief.placed || 1"
+              max="2000"
+              required
+          /></label>
+        </FormSheet>
+        <FormSheet
+          v-if="reason !== undefined"
+          :title="data.plan.title"
+          :confirm="cancelWord"
+          testid="class-cancel"
+          :run="cancel"
+          @close="reason = undefined"
+        >
+          <label v-if="!isDraft" class="field"
+            ><span>{{ t('training.desk.reason') }}</span><input v-model="reason" class="input" required
+          /></label>
+        </FormSheet>
+      </template>
+    </div>
+    <div v-if="data && !data.plan.online" class="stack">
+      <section v-if="isOpen" class="card stack" data-testid="waiting-list">
+        <h2>{{ t('training.desk.waiting') }}</h2>
+        <p v-if="!data.waiting.length" class="quiet">{{ t('training.empty.waiting') }}</p>
+        <ol class="list">
+          <li v-for="(it, nth) in data.waiting" :key="it.member">
+            {{ nth + 1 }}. {{ it.name ?? t('common.withheld') }}
+            <span class="small quiet">{{ it.unit }}</span>
+          </li>
+        </ol>
+      </section>
+      <section class="card stack">
+        <h2>{{ t('training.fields.halfDays') }}</h2>
+        <p v-if="!data.plan.halfDays.length" class="fault">{{ t('training.fields.missing') }}</p>
+        <ul>
+          <li v-for="it in data.plan.halfDays" :key="it.startsAt">
+            {{ dayClock(it.startsAt) }}–{{ clock(it.endsAt) }}
+          </li>
+        </ul>
+      </section>
+      <ClassFacts v-if="!isDraft" :plan="data.plan" :base-name="data.baseName" />
+    </div>
+  </div>
+</template>

@@ -1,0 +1,126 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import NumberField from '@/member/elections/NumberField.vue'
+import ActButton from '@/shared/pages/ActButton.vue'
+import ScoreList from '@/member/supervision/selections/ScoreList.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import { post } from '@/shared/api/http'
+import type { CandidateLine, ScorePart, SelectionDesk } from '@/shared/api/schema'
+import { useFormat } from '@/shared/format/useFormat'
+
+/** A candidate, and the step that the reader can take for them. */
+const props = defineProps<{ line: CandidateLine; desk: SelectionDesk }>()
+const emit = defineEmits<{ done: [] }>()
+const { t } = useFormat()
+const { id } = props.desk.post
+const application = props.line.id
+const score = ref<number>()
+const text = ref('')
+const scoring = computed(() => {
+  const { runs, post } = props.desk
+  return props.line.awaits
+    ? 'examine'
+    : runs && post.onPaper && props.line.stage === 'test'
+      ? 'mark'
+      : undefined
+})
+const deciding = computed(
+  () => props.desk.runs && ['decision', 'declined', 'agreed'].includes(props.line.stage),
+)
+const said = (yes?: boolean) =>
+  t(`contacts.selections.${yes === undefined ? 'undecided' : yes ? 'yes' : 'no'}`)
+
+const give = (requestId: string) =>
+  post(`/api/selections/{id}/${scoring.value!}`, { requestId, application, score: score.value! }, { id })
+const decide = (yes: boolean) => (requestId: string) =>
+  post('/api/selections/{id}/decide', { requestId, application, yes }, { id })
+const answer = (part: ScorePart) => (requestId: string) =>
+  post(
+    '/api/selections/{id}/dispute',
+    { requestId, application, part, text: text.value, score: score.value },
+    { id },
+  )
+</script>
+
+<template>
+  <li class="stack" data-testid="candidate" :data-stage="line.stage">
+    <div>
+      <p>
+        <b>{{ line.name }}</b>
+        {{ ' ' }}
+        <span class="tag" :class="{ pine: line.stage === 'chosen' }">{{
+          t(`contacts.stages.${line.stage}`)
+        }}</span>
+      </p>
+      <p class="small quiet">
+        {{
+          t(line.recommendedBy ? 'contacts.selections.by' : 'contacts.selections.applied', {
+            name: line.recommendedBy,
+          })
+        }}
+        <template v-if="line.phone"> · {{ line.phone }}</template>
+      </p>
+    </div>
+    <p class="small statement">{{ line.statement }}</p>
+    <ScoreList v-slot="{ score: it }" :scores="line.scores">
+      <ActButton
+        v-if="it.mayAnswer"
+        :label="t('contacts.selections.answer')"
+        testid="dispute-answer"
+        :run="answer(it.part)"
+        @open="score = it.score"
+        @done="emit('done')"
+      >
+        <p class="quiet">{{ it.dispute?.text }}</p>
+        <NumberField v-model="score" :label="t('contacts.selections.rightScore')" :min="0" :max="100" />
+        <TextField
+          v-model="text"
+          :label="t('contacts.selections.answer')"
+          :rows="3"
+          :most="500"
+          testid="text"
+        />
+      </ActButton>
+    </ScoreList>
+    <p v-if="deciding" class="small">
+      {{
+        t('contacts.selections.both', {
+          enterprise: said(line.enterpriseYes),
+          committee: said(line.committeeYes),
+        })
+      }}
+    </p>
+    <div v-if="scoring" class="row">
+      <ActButton
+        :label="t(`contacts.selections.${scoring}`)"
+        :title="line.name"
+        :testid="scoring"
+        :run="give"
+        @open="score = undefined"
+        @done="emit('done')"
+      >
+        <NumberField v-model="score" :label="t('contacts.selections.score')" :min="0" :max="100" />
+        <p class="small quiet">{{ t(`contacts.selections.${scoring}Hint`) }}</p>
+      </ActButton>
+    </div>
+    <div v-if="deciding && line.committeeYes === undefined" class="row">
+      <ActButton
+        v-for="word in ['yes', 'no']"
+        :key="word"
+        :label="t(`contacts.selections.${word}`)"
+        :testid="word"
+        :run="decide(word === 'yes')"
+        @done="emit('done')"
+      >
+        <p>{{ t('contacts.selections.final', { name: line.name }) }}</p>
+      </ActButton>
+    </div>
+  </li>
+</template>
+
+<style scoped>
+.statement {
+  white-space: pre-line;
+  overflow-wrap: anywhere;
+}
+</style>

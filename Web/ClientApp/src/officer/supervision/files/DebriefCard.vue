@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import StepSheet from '@/officer/supervision/assessment/StepSheet.vue'
+import TextField from '@/shared/pages/TextField.vue'
+import { link, post } from '@/shared/api/http'
+import type { DebriefWords, SecretaryFile } from '@/shared/api/schema'
+
+/** The debrief. Its figures are those of the file, so only the words can be changed. */
+const props = defineProps<{ file: SecretaryFile }>()
+const emit = defineEmits<{ changed: [] }>()
+const editing = ref<DebriefWords>()
+const save = (requestId: string) =>
+  post(
+    '/api/secretary-files/{id}/debrief',
+    { requestId, year: props.file.year, ...editing.value! },
+    { id: props.file.member },
+  )
+</script>
+
+<template>
+  <section class="card stack" data-testid="debrief">
+    <h2>{{ $t('files.debrief.title') }}</h2>
+    <p class="small quiet">{{ $t(file.debrief ? 'files.debrief.lead' : 'files.debrief.early') }}</p>
+    <template v-if="file.debrief">
+      <ul class="list">
+        <li v-for="it in file.debrief" :key="it.part">
+          <div class="spread">
+            <h3>{{ $t(`files.debrief.${it.part}`) }}</h3>
+            <button
+              v-if="file.isOwn"
+              type="button"
+              class="button slim soft"
+              data-testid="debrief-edit"
+              @click="editing = { ...it }"
+            >
+              {{ $t('files.debrief.edit') }}<span class="sr-only">{{ $t(`files.debrief.${it.part}`) }}</span>
+            </button>
+          </div>
+          <p class="words small" :class="{ quiet: !it.text }">
+            {{ it.text || $t('files.debrief.unwritten') }}
+          </p>
+        </li>
+      </ul>
+      <a
+        class="button"
+        :href="link('/api/secretary-files/{id}/debrief.docx', { id: file.member, year: file.year })"
+        download
+        data-testid="debrief-download"
+        >{{ $t('files.debrief.download') }}</a
+      >
+    </template>
+    <StepSheet
+      v-if="editing"
+      :title="$t('files.debrief.title')"
+      :confirm="$t('act.save')"
+      :run="save"
+      @close="editing = undefined"
+      @changed="emit('changed')"
+    >
+      <TextField
+        v-model="editing.text"
+        :label="$t(`files.debrief.${editing.part}`)"
+        :rows="8"
+        optional
+        :most="500"
+        testid="step-text"
+      />
+    </StepSheet>
+  </section>
+</template>
+
+<style scoped>
+.words {
+  white-space: pre-line;
+}
+</style>

@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { useRouter } from 'vue-router'
+import BulletinRows from '@/member/supervision/work/BulletinRows.vue'
+import { get, post } from '@/shared/api/http'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useFormat } from '@/shared/format/useFormat'
+import ListPage from '@/shared/pages/ListPage.vue'
+import { pageOf } from '@/shared/pages/offsets'
+import { useList } from '@/shared/pages/useList'
+import PeriodField from './PeriodField.vue'
+import RecordTabs from './RecordTabs.vue'
+import { periodOf } from './periods'
+import { useNode } from './useRecords'
+
+/** An organisation's bulletins and drafts. */
+const { t } = useFormat()
+const router = useRouter()
+const node = useNode()
+const period = ref(periodOf('quarter'))
+const list = useList(
+  async (_, from) =>
+    pageOf(await get('/api/nodes/{id}/bulletins', { id: node.value, offset: Number(from ?? 0) }), from),
+  [node],
+)
+const { busy, refusal, submit, renew } = useSubmit(async (requestId) => {
+  const { id } = await post(
+    '/api/nodes/{id}/bulletins',
+    { requestId, period: period.value },
+    { id: node.value },
+  )
+  await router.push(`/bulletins/${id}`)
+})
+</script>
+
+<template>
+  <ListPage
+    :title="t('records.tabs.bulletins')"
+    :lead="t('records.bulletins.lead')"
+    :list="list"
+    :empty="t('records.bulletins.none')"
+    :more="t('act.more')"
+  >
+    <template #above><RecordTabs /></template>
+    <template #filters>
+      <form class="stack" @submit.prevent="submit" @input="renew">
+        <PeriodField v-model="period" />
+        <RefusalNote :refusal="refusal" />
+        <button class="button primary" :aria-busy="busy" data-testid="bulletin-draft">
+          {{ t('records.bulletins.draft') }}
+        </button>
+      </form>
+    </template>
+    <template #default="{ items }"><BulletinRows class="card" :items="items" /></template>
+  </ListPage>
+</template>

@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { ownPath } from '@/public/organisation/sign-in/ownPath'
+import { get, post } from '@/shared/api/http'
+import Loading from '@/shared/components/Loading.vue'
+import RefusalNote from '@/shared/components/RefusalNote.vue'
+import { useSubmit } from '@/shared/components/useSubmit'
+import { useLoaded } from '@/shared/pages/useLoaded'
+import { useSession } from '@/shared/stores/session'
+import { askBrowser } from './passkey'
+
+const to = ownPath(useRoute().query.to)
+const router = useRouter()
+const session = useSession()
+const { data: ways, refusal: gone } = useLoaded(() => get('/api/sign-in/second-step'))
+const code = ref('')
+const lost = ref(false)
+const recovery = computed(() => lost.value || (!ways.value?.hasApp && !ways.value?.passkey))
+
+async function finish(step: { code?: string; passkey?: string }) {
+  await post('/api/sign-in/second-step', step)
+  await session.load()
+  await router.replace(to)
+}
+const byCode = useSubmit(() => finish({ code: code.value }))
+const byPasskey = useSubmit(async () =>
+  finish({ passkey: await askBrowser('startAuthentication', ways.value!.passkey!) }),
+)
+</script>
+
+<template>
+  <div class="page narrow stack">
+    <h1>{{ $t('factor.title') }}</h1>
+    <RefusalNote v-if="gone" :refusal="gone" />
+    <Loading v-else-if="!ways" :rows="2" />
+    <template v-else>
+      <template v-if="ways.passkey && !lost">
+        <button
+          type="button"
+          class="button primary"
+          :aria-busy="byPasskey.busy.value"
+          data-testid="second-passkey"
+          @click="byPasskey.submit"
+        >
+          {{ $t('factor.passkey') }}
+        </button>
+        <RefusalNote :refusal="byPasskey.refusal.value" />
+      </template>
+      <p v-if="!ways.hasApp && !ways.passkey">{{ $t('factor.moved') }}</p>
+      <form v-if="ways.hasApp || recovery" class="stack" @submit.prevent="byCode.submit">
+        <label class="field">
+          <span>{{ $t(recovery ? 'factor.recovery' : 'factor.code') }}</span>
+          <input
+            v-model="code"
+            class="input"
+            :inputmode="recovery ? 'text' : 'numeric'"
+            autocomplete="one-time-code"
+            autofocus
+            required
+            data-testid="second-code"
+          />
+        </label>
+        <RefusalNote :refusal="byCode.refusal.value" />
+        <button
+          class="button"
+          :class="{ primary: !ways.passkey || lost }"
+          :aria-busy="byCode.busy.value"
+          data-testid="second-submit"
+        >
+          {{ $t('signIn.submit') }}
+        </button>
+      </form>
+      <p v-if="recovery" class="quiet">{{ $t('factor.officer') }}</p>
+      <p v-else>
+        <button type="button" class="link" data-testid="second-lost" @click="lost = true">
+          {{ $t('factor.lost') }}
+        </button>
+      </p>
+    </template>
+    <RouterLink class="link" :to="{ path: '/sign-in', query: { to } }">{{ $t('factor.back') }}</RouterLink>
+  </div>
+</template>

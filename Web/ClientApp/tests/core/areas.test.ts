@@ -1,0 +1,65 @@
+import { readdirSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { admin } from '@/admin'
+import { routes as later } from '@/later'
+import { routes as officer } from '@/officer'
+import { router } from '@/router'
+
+const AREAS = [
+  'core',
+  'organisation',
+  'notifications',
+  'gatherings',
+  'cases',
+  'registry',
+  'elections',
+  'study',
+  'dues',
+  'services',
+  'supervision',
+  'admin',
+]
+const ON_TOP = ['me', 'now', 'org']
+const AUDIENCES = ['admin', 'box', 'later', 'member', 'officer', 'public']
+const ENTRY_FILES = ['index.ts', 'main.ts']
+
+const foldersIn = (path: string) =>
+  readdirSync(path, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((entry) => entry.name)
+    .sort()
+const repeated = <T>(values: T[]) => values.filter((value, at) => values.indexOf(value) !== at)
+
+describe('the folders', () => {
+  it('begin with the audience', () => {
+    expect(foldersIn('src')).toEqual([...AUDIENCES, 'shared'])
+  })
+
+  it.each(AUDIENCES)('of %s are areas, or lie on top of them', (audience) => {
+    const allowed = [...AREAS, ...ON_TOP, ...ENTRY_FILES]
+    expect(readdirSync(`src/${audience}`).filter((name) => !allowed.includes(name))).toEqual([])
+  })
+
+  it('show all twelve areas', () => {
+    const found = AUDIENCES.flatMap((audience) => foldersIn(`src/${audience}`))
+    expect(AREAS.filter((area) => !found.includes(area))).toEqual([])
+  })
+
+  it('of the tests are areas', () => {
+    expect(foldersIn('tests').filter((name) => !AREAS.includes(name))).toEqual([])
+  })
+
+  it('that hold words have different names, because keys begin with the name', () => {
+    const files = Object.keys(import.meta.glob(['/src/**/words.zh.ts', '!/src/box/**']))
+    expect(repeated(files.map((path) => path.split('/').at(-2)))).toEqual([])
+  })
+
+  it.each(['link', 'tab', 'tile', 'entry', 'admin'] as const)('do not decide the order of any %s', (menu) => {
+    const routes = [...router.options.routes, ...later, ...officer, ...admin.children!]
+    const places = routes
+      .flatMap((route) => route.meta?.[menu] ?? [])
+      .map((entry) => ('under' in entry ? `${entry.under} ${entry.order}` : entry.order))
+    expect(places).not.toEqual([])
+    expect(repeated(places)).toEqual([])
+  })
+})

@@ -1,0 +1,65 @@
+import { flushPromises, mount } from '@vue/test-utils'
+import { beforeAll, describe, expect, it, vi } from 'vitest'
+import Ballot from '@/member/gatherings/votes/Ballot.vue'
+import { newest } from '@/member/gatherings/votes/useVotes'
+import { RefusedError, UNREACHABLE } from '@/shared/api/refusal'
+import type { VoteRecord } from '@/shared/api/schema'
+import { i18n, useLocale, useWords } from '@/shared/i18n'
+
+const vote = (more: Partial<VoteRecord> = {}) =>
+  ({ id: 'v', title: '计划', method: 'phone', candidates: [], ...more }) as VoteRecord
+
+function ballot(send: () => Promise<unknown>, more?: Partial<VoteRecord>) {
+  const electable = more && [{ member: 'm-9', name: '方九' }]
+  const card = mount(Ballot, { props: { vote: vote(more), send, electable }, global: { plugins: [i18n] } })
+  return {
+    card,
+    at: (id: string) => card.get(`[data-testid=${id}]`),
+    submit: () => card.trigger('submit').then(flushPromises),
+  }
+}
+
+beforeAll(async () => {
+  await useLocale('zh')
+  await useWords(['votes'])
+})
+
+describe('a ballot', () => {
+  it('that was not delivered says so, and is sent again as the same ballot', async () => {
+    const send = vi.fn().mockRejectedValueOnce(new RefusedError(UNREACHABLE, 0))
+    const { card, at, submit } = ballot(send)
+    await at('vote-no').setValue()
+    expect(send).not.toHaveBeenCalled()
+    await submit()
+    expect(card.text()).toContain('未送达，请重试')
+    await submit()
+    expect(send.mock.calls[1]).toEqual([send.mock.calls[0]![0], [1], []])
+    expect(card.emitted('done')).toEqual([['counted']])
+  })
+
+  it('from a second device learns that the first one counts', async () => {
+    const { card, at, submit } = ballot(() =>
+      Promise.reject(new RefusedError({ rule: 'vote.cast', zh: '', en: '' }, 0)),
+    )
+    await at('vote-aye').setValue()
+    await submit()
+    expect(card.emitted('done')).toEqual([['earlier']])
+  })
+
+  it('takes a write-in beside a vote against, and abstains on blank lines', async () => {
+    const send = vi.fn()
+    const { at, submit } = ballot(send, {
+      seats: 1,
+      candidates: ['丁', '王'].map((name) => ({ member: name, name })),
+    })
+    await at('vote-no').setValue()
+    await at('vote-write-in').setValue('m-9')
+    await submit()
+    expect(send).toHaveBeenCalledWith(expect.any(String), [1, 2], ['m-9'])
+  })
+})
+
+it('a late answer does not reopen a vote that the room has closed', () => {
+  const closed = vote({ version: 9, state: 'closed' })
+  expect(newest([closed, vote({ version: 4, state: 'open' })])).toEqual([closed])
+})
