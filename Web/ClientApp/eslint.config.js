@@ -51,5 +51,15 @@ export default ts.config(
       ],
     },
   },
+  {
+    // These are bundled with other features' pages, and so is whatever they import.
+    files: ['src/**/{audit,notices,deskLines}.ts'],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        { patterns: [...contract, { regex: '^(?!@/shared/)', message: "Import only from '@/shared'." }] },
+      ],
+    },
+  },
   prettier,
 )

@@ -9,8 +9,14 @@ import { defineConfig } from 'vitest/config'
 const OFFICERS = /\/src\/(officer|admin)\/|node_modules\/(echarts|zrender)\//
 /** Members' pages that come when somebody goes there, and are of no use without the network. The worker leaves them out too. */
 const LATER = /\/src\/later\//
-const prefixOf = (files: string[]) =>
-  files.some((it) => OFFICERS.test(it)) ? 'officer-' : files.some((it) => LATER.test(it)) ? 'later-' : ''
+/** These belong to the page that collects them, whichever folder they lie in (`shared/featureTexts.ts`). */
+const COLLECTED = /\/(audit|notices|deskLines)\.ts(\?|$)/
+
+function prefixOf(files: string[]): string {
+  const own = files.filter((it) => !COLLECTED.test(it))
+  if (own.some((it) => OFFICERS.test(it))) return 'officer-'
+  return own.some((it) => LATER.test(it)) ? 'later-' : ''
+}
 
 /** The start page runs `src/early.ts` as soon as it is there, instead of only loading it for the app. */
 const runEarly: Plugin = {

@@ -4,10 +4,11 @@ import { mount } from '@vue/test-utils'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { defineComponent } from 'vue'
 import type { AuditEntry } from '@/member/registry/data/api'
-import { useDataWords } from '@/member/registry/data/dataWords'
+import { useAuditWords } from '@/officer/registry/data/useAuditWords'
 import { i18n, useLocale, useWords } from '@/shared/i18n'
 import en from '@/member/registry/data/words.en'
 import zh from '@/member/registry/data/words.zh'
+import type { AuditKinds } from '@/shared/featureTexts'
 
 const ROOT = `${resolve(import.meta.dirname, '../../../..')}/`
 const sources = (folder: string): string[] =>
@@ -21,15 +22,18 @@ const actions = code
   .flatMap((it) => [...it[0].matchAll(/const string \w+\s*=\s*"([^"]+)"/g)])
   .map((it) => it[1]!)
 const kindOf = (action: string) => action.split('.')[0]!
+const offered = Object.values(
+  import.meta.glob<AuditKinds>('/src/**/audit.ts', { eager: true, import: 'kinds' }),
+).flatMap((kinds) => Object.entries(kinds))
 
-let words: ReturnType<typeof useDataWords>
+let words: ReturnType<typeof useAuditWords>
 beforeAll(async () => {
   await useWords(['data', 'transfer', 'development'])
   await useLocale('en')
   await useLocale('zh')
   const Probe = defineComponent({
     setup() {
-      words = useDataWords()
+      words = useAuditWords()
       return () => null
     },
   })
@@ -50,14 +54,20 @@ describe('the audit', () => {
     expect(actions.length).toBeGreaterThan(100)
     for (const list of [zh.actions, en.actions] as Record<string, string>[])
       expect(actions.filter((it) => !list[it])).toEqual([])
-    expect(Object.keys(zh.actions).filter((it) => !actions.includes(it))).toEqual([])
+    expect(Object.keys(zh.actions!).filter((it) => !actions.includes(it))).toEqual([])
   })
 
   it('offers every kind to choose from, with words, but for what members ask in confidence and whom they hide from', () => {
     const kinds = new Set(actions.map(kindOf))
     kinds.delete('consultation')
     kinds.delete('privacy')
-    for (const list of [zh.kinds, en.kinds]) expect(Object.keys(list).sort()).toEqual([...kinds].sort())
+    expect(Object.keys(words.kinds()).sort()).toEqual([...kinds].sort())
+    expect(offered.filter(([, name]) => !name.zh || !name.en)).toEqual([])
+    expect(offered).toHaveLength(kinds.size)
+  })
+
+  it('lists the kinds in an order that no folder decides', () => {
+    expect(new Set(offered.map(([, kind]) => kind.order)).size).toBe(offered.length)
   })
 
   it('records actions by the names that the features have for them alone', () => {

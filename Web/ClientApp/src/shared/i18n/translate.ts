@@ -26,6 +26,19 @@ function t(key: string, named: Record<string, unknown> = {}): string {
   return form.replace(/\{(\w+)\}/g, (_, name: string) => String(named[name] ?? ''))
 }
 
+/** Puts words together, group by group. A key may occur once only, so the order of the parts does not matter. */
+export function joinWords(parts: Words[]): Words {
+  const joined: Words = {}
+  for (const [key, value] of parts.flatMap((part) => Object.entries(part))) {
+    const earlier = joined[key]
+    if (earlier === undefined) joined[key] = value
+    else if (typeof earlier === 'object' && typeof value === 'object')
+      joined[key] = joinWords([earlier, value])
+    else throw new Error(`Two texts have the key ${key}`)
+  }
+  return joined
+}
+
 const global = {
   locale,
   t,

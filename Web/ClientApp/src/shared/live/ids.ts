@@ -37,3 +37,6 @@ export const isTopic = (id: string) => id.startsWith('tp-')
 /** Where something was said: in a gathering, in a lesson, in the forum, or below a study item. */
 export const talkPath = (id: string) =>
   `/${isStudy(id) ? 'study' : id.startsWith('y-') ? 'study/lessons' : isTopic(id) ? 'services/forum' : 'room'}/${id}`
+
+/** The room, class or other place that the id of a notice begins with. */
+export const placeOf = (id: string) => id.split('/')[0]!

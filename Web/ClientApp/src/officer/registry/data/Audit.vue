@@ -10,11 +10,11 @@ import StateBlock from '@/shared/components/StateBlock.vue'
 import { fromField } from '@/shared/format/time'
 import { useWide } from '@/shared/components/useWide'
 import { useFormat } from '@/shared/format/useFormat'
-import { useDataWords } from '@/member/registry/data/dataWords'
+import { useAuditWords } from './useAuditWords'
 
 /** The audit of the officer's organisation and all below it. */
 const { t, second, date, dayClock } = useFormat()
-const { action, kinds, detail, subject } = useDataWords()
+const { action, kinds, detail, subject } = useAuditWords()
 const page = shallowRef<AuditPage>()
 const entries = shallowRef<AuditEntry[]>([])
 const names = shallowRef<Record<string, string>>({})

@@ -1,0 +1,27 @@
+import type { AuditKinds } from '@/shared/featureTexts'
+
+export const kinds: AuditKinds = {
+  evaluation: { order: 570, zh: '民主评议', en: 'Evaluations' },
+}
+
+export const zh = {
+  actions: {
+    'evaluation.start': '发起民主测评',
+    'evaluation.close': '结束测评并计票',
+    'evaluation.cancel': '取消民主测评',
+    'evaluation.grade': '评定等次',
+    'evaluation.release': '告知评议等次',
+    'evaluation.dispute': '对等次提出异议',
+  },
+}
+
+export const en: typeof zh = {
+  actions: {
+    'evaluation.start': 'started an evaluation',
+    'evaluation.close': 'closed and counted the forms',
+    'evaluation.cancel': 'cancelled an evaluation',
+    'evaluation.grade': 'set a grade',
+    'evaluation.release': 'released the grades',
+    'evaluation.dispute': 'disputed a grade',
+  },
+}

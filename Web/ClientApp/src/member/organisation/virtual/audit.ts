@@ -1,0 +1,75 @@
+import type { AuditKinds } from '@/shared/featureTexts'
+
+export const kinds: AuditKinds = {
+  virtual: { order: 700, zh: '虚拟党支部', en: 'Virtual branches' },
+}
+
+export const zh = {
+  actions: {
+    'virtual.members': '查看虚拟党支部名册',
+    'virtual.requests': '查看加入申请',
+    'virtual.publish': '发布签署文本',
+    'virtual.found': '成立',
+    'virtual.ask': '申请加入',
+    'virtual.take-back': '撤回加入申请',
+    'virtual.join': '加入',
+    'virtual.agree': '同意加入',
+    'virtual.refuse': '不同意加入',
+    'virtual.leave': '退出',
+    'virtual.sign': '签署文本',
+    'virtual.change': '修改设置',
+    'virtual.move-county': '划归县区',
+    'virtual.offer': '移交书记职务',
+    'virtual.hand-over': '接任书记',
+    'virtual.election': '开始选举',
+    'virtual.stand': '参选',
+    'virtual.vote': '投票选举',
+    'virtual.elected': '选举结束',
+    'virtual.suspended': '暂停',
+    'virtual.resumed': '恢复',
+    'virtual.dissolved': '解散',
+    'virtual.close': '注销',
+    'virtual.closed': '注销',
+  },
+  details: {
+    rules: '规则版本',
+    pledge: '公约版本',
+    'virtual-rules': '虚拟党支部成立规则',
+    'virtual-pledge': '虚拟党支部书记公约',
+  },
+}
+
+export const en: typeof zh = {
+  actions: {
+    'virtual.members': "looked at a virtual branch's roster",
+    'virtual.requests': 'looked at requests to join',
+    'virtual.publish': 'published a text to sign',
+    'virtual.found': 'founded it',
+    'virtual.ask': 'asked to join',
+    'virtual.take-back': 'took a request to join back',
+    'virtual.join': 'joined',
+    'virtual.agree': 'agreed to a request',
+    'virtual.refuse': 'refused a request',
+    'virtual.leave': 'left',
+    'virtual.sign': 'signed the texts',
+    'virtual.change': 'changed the settings',
+    'virtual.move-county': 'assigned it to a county',
+    'virtual.offer': 'offered the post',
+    'virtual.hand-over': 'took the post over',
+    'virtual.election': 'opened an election',
+    'virtual.stand': 'stood for the post',
+    'virtual.vote': 'voted in an election',
+    'virtual.elected': 'settled an election',
+    'virtual.suspended': 'suspended it',
+    'virtual.resumed': 'let it go on',
+    'virtual.dissolved': 'dissolved it',
+    'virtual.close': 'closed it',
+    'virtual.closed': 'closed it',
+  },
+  details: {
+    rules: 'rules version',
+    pledge: 'pledge version',
+    'virtual-rules': 'rules of virtual branches',
+    'virtual-pledge': "secretary's pledge",
+  },
+}

@@ -1,0 +1,33 @@
+import type { AuditKinds } from '@/shared/featureTexts'
+
+export const kinds: AuditKinds = {
+  selection: { order: 430, zh: '书记选聘', en: 'Selections' },
+}
+
+export const zh = {
+  actions: {
+    'selection.decide': '对人选表态',
+    'selection.dispute': '答复分数异议',
+    'selection.end': '结束选聘',
+    'selection.examiner': '指定考官',
+    'selection.install': '为人选办理手续',
+    'selection.look': '查看参选名单',
+    'selection.open': '发起选聘',
+    'selection.recommend': '推荐人选',
+    'selection.score': '录入分数',
+  },
+}
+
+export const en: typeof zh = {
+  actions: {
+    'selection.decide': 'decided about a candidate',
+    'selection.dispute': 'answered a disputed score',
+    'selection.end': 'ended a selection',
+    'selection.examiner': 'named an examiner',
+    'selection.install': 'put the chosen person in place',
+    'selection.look': 'looked at the candidates',
+    'selection.open': 'started a selection',
+    'selection.recommend': 'recommended a candidate',
+    'selection.score': 'gave a score',
+  },
+}

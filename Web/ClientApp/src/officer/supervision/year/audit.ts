@@ -1,0 +1,34 @@
+import type { AuditKinds } from '@/shared/featureTexts'
+
+export const kinds: AuditKinds = {
+  duty: { order: 160, zh: '支部任务', en: 'Duties' },
+  unseen: { order: 170, zh: '未参加的党员', en: 'Members not seen' },
+}
+
+export const zh = {
+  actions: {
+    'duty.deny-talk': '否认谈话',
+    'duty.look': '查看谈话或考察名单',
+    'duty.policy': '修改任务清单',
+    'duty.reason': '说明任务未完成的原因',
+    'duty.review': '写积极分子考察记录',
+    'duty.talk': '记录谈心谈话',
+    'unseen.answer': '记录未参加的情况',
+    'unseen.look': '查看未参加的党员',
+    'unseen.policy': '规定虚拟支部和生活小组是否算参加',
+  },
+}
+
+export const en: typeof zh = {
+  actions: {
+    'duty.deny-talk': 'denied a talk',
+    'duty.look': 'looked at the list of talks or reviews',
+    'duty.policy': 'changed the list of duties',
+    'duty.reason': 'gave the reason for a missed duty',
+    'duty.review': 'wrote a review of an activist',
+    'duty.talk': 'recorded a talk',
+    'unseen.answer': 'answered about a member who was not seen',
+    'unseen.look': 'looked at the members not seen',
+    'unseen.policy': 'set whether virtual branches and clubs count as being seen',
+  },
+}
