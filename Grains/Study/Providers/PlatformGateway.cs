@@ -23,7 +23,7 @@ public sealed class PlatformOptions : IChannelSettings
             .Concat(Gateway is null || IsSafe(Gateway) ? [] : [$"{name}:{nameof(Gateway)} has to begin with https://"]);
 }
 
-/// <summary>The port over HTTP, as docs/operations.md describes it.</summary>
+/// <summary>The port over HTTP, as docs/integrations.md describes it.</summary>
 public sealed class PlatformGateway(IOptions<PlatformOptions> options) : IFeature, IPlatformPort
 {
     private static readonly HttpClient Http = ProviderCalls.Create();

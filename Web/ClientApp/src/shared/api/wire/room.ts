@@ -2,7 +2,7 @@ import type { Proceedings, Worth } from '../schema'
 import type { Brief, Counts, Refusal } from './answers'
 import type { Entry, Floor, Message, Poll, PostingRules, Question } from './entries'
 
-/** What the methods of a room answer (docs/protocol.md §3). */
+/** What the methods of a room answer (docs/protocol-rooms.md). */
 
 export interface Snapshot {
   /** It is the same for everyone, so how one stands to it is left out. */
