@@ -11,7 +11,7 @@ public sealed record PictureRef(
 public enum ClipKind { Voice, Video }
 
 /// <summary>Voice or video by reference: uploaded before, served to those entitled at <c>/api/media/{id}</c>.</summary>
-/// <param name="Seconds">Length as the recorder told it, 1–<see cref="UploadLimits.ClipSeconds"/>.</param>
+/// <param name="Seconds">Length as the recorder told it, 1–int RoomLimits.ClipSeconds.</param>
 /// <param name="Bytes">Size in bytes.</param>
 [GenerateSerializer, Immutable, Alias("clip-ref")]
 public sealed record ClipRef(

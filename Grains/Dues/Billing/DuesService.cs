@@ -37,7 +37,7 @@ public sealed record Payee(string Id, string Name, bool Host, PayChannel[] Chann
 /// <summary>A member's dues, without the base.</summary>
 /// <param name="Elsewhere">The member pays at the branch that holds their relation.</param>
 /// <param name="Confirming">An order waits for the provider's word, or for the finance officer.</param>
-/// <param name="Locked">Amounts are left out: see <see cref="IdentityLock"/>.</param>
+/// <param name="Locked">Amounts are left out: see DuesLock.</param>
 public sealed record DuesView(
     string Name, DateOnly Month, bool Elsewhere, bool Confirming, PayChannel? LastChannel, Payee[] Payees, DuesMonthView[] Months, BillChoice[] Bills,
     IReadOnlyList<DuesReceipt> Receipts, IReadOnlyList<DuesRefund> Refunds, DuesRequest[] Requests, IReadOnlyList<DuesNotice> Notices, bool Locked = false);

@@ -10,7 +10,7 @@ namespace Grains.Dues;
 /// <param name="Merged">It was merged into another committee. Its books can still be read, matched and closed.</param>
 public sealed record MoneyDesk(string Id, string Name, bool Committee, bool Open, bool Finance, bool Leads, bool Merged);
 
-/// <param name="Locked">The reader has no desks until another officer confirms them: see <see cref="IdentityLock"/>.</param>
+/// <param name="Locked">The reader has no desks until another officer confirms them: see DuesLock.</param>
 public sealed record MoneyDesksView(MoneyDesk[] Desks, bool Locked);
 
 /// <summary>An organisation's balances.</summary>
